@@ -99,7 +99,7 @@ describe('among many things with similar names', () => {
     const found = [];
     let cursor = '';
     do {
-      const page = await search(`q=${q}&limit=1&cursor=${cursor}`);
+      const page = await search(`exact-first&q=${q}&limit=1&cursor=${cursor}`);
       found.push(...namesIn(page));
       cursor = page.Cursor;
     } while (cursor !== '');
@@ -114,7 +114,7 @@ describe('among many things with similar names', () => {
     ['nothing other/', ['other/key']],
     ['one two three four five six seven eight  nine ten ', ['motto']],
   ])('the words %s are all in each result', async (q, expected) =>
-    expect(namesIn(await search(`words&q=${encodeURIComponent(q)}`))).toEqual(expected),
+    expect(namesIn(await search(`exact-first&words&q=${encodeURIComponent(q)}`))).toEqual(expected),
   );
 });
 

@@ -42,6 +42,11 @@ export const search = operations(COMMON, {
         'Splits the text at spaces, into at most 8 parts. A result has all of them, in any order and any of its fields',
         flag,
       ),
+      parameter(
+        'exact-first',
+        'Returns first what has the text as its whole name, ID or address. That takes longer',
+        flag,
+      ),
       parameter('in', `Where to search, with commas: ${SEARCHED.join(', ')}. Default: everywhere`),
       parameter('failing', 'Of check outputs, only those of checks that are not passing', flag),
       parameter('limit', `Results of a page, at most ${SEARCH_LIMIT_MAX}. Default: ${SEARCH_LIMIT}`, integer),
@@ -50,7 +55,7 @@ export const search = operations(COMMON, {
     ],
     answer: json(
       object({
-        Results: described('Those whose whole name, ID or address is the text come first', list(result)),
+        Results: list(result),
         Cursor: described(
           'For the next page; empty after the last one. A page can have fewer results than `limit`',
           string,

@@ -20,7 +20,7 @@ export function useFindings(text: string): Findings {
   const asked = usePaused(text);
   const query = asked === '' ? undefined : { q: asked, ...allNamespaces() };
   const answers = [
-    useSearchPages(query && { ...query, in: NOT_OUTPUTS, words: true }),
+    useSearchPages(query && { ...query, in: NOT_OUTPUTS, words: true, 'exact-first': true }),
     // Outputs have a request of their own: in a mass failure they would fill the page of results.
     useSearchPages(query && { ...query, in: 'outputs' }),
   ];

@@ -9,7 +9,7 @@ export function* serviceSteps(scope: SearchScope, [after]: Position, pass: Pass)
   let group: ServiceGroup | undefined;
   for (const instance of scope.tables.services.byName(after)) {
     yield undefined;
-    if (!isOfPass(pass, scope.isExact(localName(instance.service))) || !scope.seesInstance(instance)) continue;
+    if (!isOfPass(pass, isExactService, scope, instance) || !scope.seesInstance(instance)) continue;
     if (group && !group.has(instance)) {
       yield group.visited();
       group = undefined;
@@ -54,7 +54,7 @@ class ServiceGroup {
 export function* instanceSteps(scope: SearchScope, [node, serviceId = NO_NAME]: Position, pass: Pass): Generator<Step> {
   const after = node === undefined ? undefined : { node, serviceId };
   for (const instance of scope.tables.services.rows(after)) {
-    if (!isOfPass(pass, isExactInstance(scope, instance)) || !scope.seesInstance(instance)) {
+    if (!isOfPass(pass, isExactInstance, scope, instance) || !scope.seesInstance(instance)) {
       yield undefined;
       continue;
     }
@@ -90,6 +90,8 @@ function addressWithPort({ tables }: SearchScope, instance: ServiceInstance): st
   return address ? joinHostPort(address, instance.port) : '';
 }
 
+const isExactService = (scope: SearchScope, { service }: ServiceInstance): boolean => scope.isExact(localName(service));
+
 /** Both passes ask this of every instance, so it makes no text that cannot be the one. */
 const isExactInstance = (scope: SearchScope, instance: ServiceInstance): boolean =>
   scope.covers('services') &&
@@ -107,7 +109,7 @@ const isExactNode = (scope: SearchScope, row: Node): boolean =>
 /** Names, ids, addresses, metadata and check outputs of nodes. */
 export function* nodeSteps(scope: SearchScope, [after]: Position, pass: Pass): Generator<Step> {
   for (const row of scope.tables.nodes.rows(after)) {
-    if (!isOfPass(pass, isExactNode(scope, row)) || !scope.seesNode(row)) {
+    if (!isOfPass(pass, isExactNode, scope, row) || !scope.seesNode(row)) {
       yield undefined;
       continue;
     }

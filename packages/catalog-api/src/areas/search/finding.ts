@@ -2,6 +2,7 @@ import { tenantOf, type StoredName, type Tenancy } from '@tribune/tenancy';
 import { tenantJson } from '../../http/tenant-json';
 import { matchIn, type Match } from './match';
 import type { Needle } from './needle';
+import type { SearchScope } from './search-scope';
 
 /** A thing in which the text was found, as JSON. */
 export type Finding = Thing & ReturnType<typeof tenantJson> & { readonly Matches: readonly Match[] };
@@ -24,10 +25,15 @@ export interface Visited {
   readonly finding: Finding | undefined;
 }
 
-/** Things whose whole name or address is asked for are found in a first pass, and all others in a second one. */
-export type Pass = 'exact' | 'partial';
+/** A search has one pass for `all` things, or first one for those whose whole name or address is asked for, and then one for the others. */
+export type Pass = 'all' | 'exact' | 'partial';
 
-export const isOfPass = (pass: Pass, isExact: boolean): boolean => isExact === (pass === 'exact');
+export const isOfPass = <Row>(
+  pass: Pass,
+  isExact: (scope: SearchScope, row: Row) => boolean,
+  scope: SearchScope,
+  row: Row,
+): boolean => pass === 'all' || isExact(scope, row) === (pass === 'exact');
 
 export type Position = readonly StoredName[];
 

@@ -15,7 +15,7 @@ const PIECE_LENGTH = declareSize({ name: 'catalog-api.searchedPieceLength', defa
 export function* keySteps(scope: SearchScope, [after]: Position, pass: Pass): Generator<Step> {
   for (const entry of scope.tables.kv.rows(after)) {
     const Key = localName(entry.key);
-    if (!isOfPass(pass, scope.covers('keys') && scope.isExact(Key)) || !scope.seesKey(entry)) {
+    if (!isOfPass(pass, isExactKey, scope, Key) || !scope.seesKey(entry)) {
       yield undefined;
       continue;
     }
@@ -26,6 +26,8 @@ export function* keySteps(scope: SearchScope, [after]: Position, pass: Pass): Ge
     yield matches.visited([entry.key], { Kind: 'key', Key });
   }
 }
+
+const isExactKey = (scope: SearchScope, key: string): boolean => scope.covers('keys') && scope.isExact(key);
 
 function* valueSteps(value: Uint8Array, needle: Needle): Generator<undefined, Match | undefined> {
   if (isBinary(value)) return undefined;

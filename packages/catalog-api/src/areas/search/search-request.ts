@@ -3,25 +3,28 @@ import type { Query } from '@tribune/platform/http';
 import { badRequest } from '@tribune/platform/http-error';
 import { readCursor, type Cursor } from './cursor';
 import { Needle } from './needle';
-import { CURSOR_AREAS } from './search';
+import { cursorAreas } from './search';
 
 export interface SearchRequest {
   readonly needles: readonly Needle[];
   readonly searched: ReadonlySet<Searched>;
   /** The outputs of passing checks are left out. */
   readonly isFailingOnly: boolean;
+  readonly isExactFirst: boolean;
   readonly limit: number;
   readonly cursor: Cursor | undefined;
 }
 
 export function searchRequest(query: Query): SearchRequest {
   const cursor = query.get('cursor');
+  const isExactFirst = query.has('exact-first');
   return {
     needles: needlesOf(query.get('q'), query.has('words')),
     searched: searchedOf(query.all('in')),
     isFailingOnly: query.has('failing'),
+    isExactFirst,
     limit: limitOf(query.get('limit')),
-    cursor: cursor === '' ? undefined : readCursor(cursor, CURSOR_AREAS),
+    cursor: cursor === '' ? undefined : readCursor(cursor, cursorAreas(isExactFirst)),
   };
 }
 

@@ -4,7 +4,7 @@ import { LocalState } from '@tribune/testkit';
 import { createQueryResources, QueryRun } from '../../http/queries/query-run';
 import { readCursor } from './cursor';
 import { Needle } from './needle';
-import { CURSOR_AREAS, searchPage } from './search';
+import { cursorAreas, searchPage } from './search';
 import { SearchScope } from './search-scope';
 
 let state: LocalState;
@@ -30,7 +30,7 @@ async function hurried(authorizer: Authorizer) {
   do {
     const scope = new SearchScope(state.view.tables, authorizer, [new Needle('/1')], new Set(['keys']));
     const run = new QueryRun(createQueryResources({ queryTimeMs: 60_000, replyBytesMax: 0 }), () => true);
-    const from = cursor === '' ? undefined : readCursor(cursor, CURSOR_AREAS);
+    const from = cursor === '' ? undefined : readCursor(cursor, cursorAreas(false));
     const page = await searchPage(scope, { limit: 50, cursor: from, pageMs: 0 }, run);
     found.push(...page.findings.map((finding) => ('Key' in finding ? finding.Key : '')));
     cursor = page.cursor;

@@ -21,12 +21,19 @@ const KINDS: readonly Area[] = [
   { name: 'instances', of: ['services', 'metadata', 'outputs'], depth: 2, steps: instanceSteps },
   { name: 'keys', of: ['keys', 'values'], depth: 1, steps: keySteps },
 ];
+type Areas = readonly (Area & { readonly pass: Pass })[];
+
 /** In the order of the results. */
-const AREAS: readonly (Area & { readonly pass: Pass })[] = [
+const AREAS: Areas = KINDS.map((area) => ({ ...area, pass: 'all' }));
+const EXACT_FIRST: Areas = [
   ...KINDS.map((area) => ({ ...area, name: `exact ${area.name}`, pass: 'exact' as const })),
   ...KINDS.map((area) => ({ ...area, pass: 'partial' as const })),
 ];
-export const CURSOR_AREAS: ReadonlyMap<string, number> = new Map(AREAS.map(({ name, depth }) => [name, depth]));
+
+const areasOf = (isExactFirst: boolean): Areas => (isExactFirst ? EXACT_FIRST : AREAS);
+
+export const cursorAreas = (isExactFirst: boolean): ReadonlyMap<string, number> =>
+  new Map(areasOf(isExactFirst).map(({ name, depth }) => [name, depth]));
 
 export interface SearchPage {
   readonly findings: readonly Finding[];
@@ -40,19 +47,22 @@ const PAGE_MS = 1_000;
 export interface PageRequest {
   readonly limit: number;
   readonly cursor: Cursor | undefined;
+  /** It costs a pass of its own over all rows. @default false */
+  readonly isExactFirst?: boolean;
   /** @default 1000 */
   readonly pageMs?: number;
 }
 
 export async function searchPage(
   scope: SearchScope,
-  { limit, cursor, pageMs = PAGE_MS }: PageRequest,
+  { limit, cursor, isExactFirst = false, pageMs = PAGE_MS }: PageRequest,
   run: QueryRun,
 ): Promise<SearchPage> {
   const findings: Finding[] = [];
   const endMs = systemClock.monotonicMs() + pageMs;
-  const first = cursor ? AREAS.findIndex(({ name }) => name === cursor.area) : 0;
-  for (const [place, { name, of, steps, pass }] of AREAS.slice(first).entries()) {
+  const areas = areasOf(isExactFirst);
+  const first = cursor ? areas.findIndex(({ name }) => name === cursor.area) : 0;
+  for (const [place, { name, of, steps, pass }] of areas.slice(first).entries()) {
     if (!scope.covers(...of)) continue;
     let next = '';
     await run.through(steps(scope, place === 0 && cursor ? cursor.position : [], pass), (visited) => {

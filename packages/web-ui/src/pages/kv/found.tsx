@@ -24,7 +24,13 @@ interface HitsProps {
 /** One page of the search, and the next ones on request. A page can be empty although the search is not finished. */
 function Hits({ text, cursor, before }: HitsProps) {
   const [hasMore, setMore] = useState(false);
-  const { data, problem } = useAnswer('GET /v1/search', { q: text, in: 'keys,values', limit: PAGE, cursor }).value;
+  const { data, problem } = useAnswer('GET /v1/search', {
+    q: text,
+    in: 'keys,values',
+    'exact-first': true,
+    limit: PAGE,
+    cursor,
+  }).value;
   if (!data) return problem ? <p class={styles.more}>{problem.message}</p> : null;
   const { Results, Cursor, ResultsFilteredByACLs } = data;
   const total = before + Results.length;
