@@ -4,12 +4,12 @@ import { quoteGo } from '@tribune/http-api';
 import type { Caller } from '@tribune/pipeline';
 import { HttpError } from '@tribune/platform/http-error';
 import { Fence, Writes } from '@tribune/replica';
-import { encodeCommand, inTenant, kvList, type Command, type ReadTables } from '@tribune/state-store';
+import { inTenant, kvList, type Command, type ReadTables } from '@tribune/state-store';
 import type { KvEntry } from '@tribune/model';
 import { tenantOf, type StoredName } from '@tribune/tenancy';
 import { keyTopics } from '../../watch/projections/keys';
+import { exceededBulkLimit } from '../txn/bulk-limits';
 import { operationCodeOf } from '../txn/operation-code';
-import { BYTES_MAX, CHANGES_MAX } from './restore/restore-command';
 
 /** `DELETE ?recurse&unchanged-since=`: deletes the keys below a prefix only in the versions that the caller has seen. */
 @Injectable()
@@ -35,13 +35,11 @@ export class TreeDeletion {
 }
 
 function commandFor(prefix: StoredName, entries: readonly KvEntry[]): Command {
-  if (entries.length > CHANGES_MAX) throw tooLarge(prefix, entries.length);
   const operations = entries.map(
     ({ key, modifyIndex: index }) => ({ kind: 'kv', operation: { verb: 'delete-cas', key, index } }) as const,
   );
-  const command = { type: 'txn', operations } as const;
-  if (encodeCommand(command).length > BYTES_MAX) throw tooLarge(prefix, entries.length);
-  return command;
+  if (exceededBulkLimit(operations)) throw tooLarge(prefix, entries.length);
+  return { type: 'txn', operations };
 }
 
 const tooLarge = (prefix: string, count: number): HttpError =>
