@@ -176,16 +176,25 @@ test('a folder with two slashes does not stand for its parent', async () => {
   expect(await page.getByRole('button', { name: 'More', exact: true }).count()).toBe(0);
 });
 
+const manyKeys = (folder, length, value) => Object.fromEntries(Array.from({ length }, (_, at) => [folder + at, value]));
+
+test('an import can have more keys and bytes than an ordinary transaction', async () => {
+  await show('kv/imported/?do=import');
+  await chooseFile(page, manyKeys('imported/', 500, 'x'.repeat(1_500)));
+  await click('Import 500 keys');
+  await says('Imported 500 keys');
+  expect(await keysIn('imported/')).toHaveLength(500);
+});
+
 test('an import that is refused writes nothing', async () => {
   await show('kv/numbers/?do=import');
   await chooseFile(page, { 'numbers/a': '1', 'numbers/b': 'two', 'numbers/c': '3' });
   await click('Import 3 keys');
   await says('Nothing was imported: the value of "numbers/b" breaks the rule');
-  await chooseFile(page, { 'numbers/a': '1'.repeat(300_000), 'numbers/b': '2'.repeat(300_000) });
-  await click('Import 2 keys');
-  await says(/Nothing was imported: .* too large/);
-  await chooseFile(page, Object.fromEntries(Array.from({ length: 129 }, (_, at) => [`numbers/${at}`, '1'])));
-  await says('The file changes 129 keys, and this page writes at most 128');
+  await chooseFile(page, manyKeys('numbers/', 4, '1'.repeat(400_000)));
+  await click('Import 4 keys');
+  await says(/Nothing was imported: .* more than one transaction can write/);
+  await says('Split the file');
   expect(await keysIn('numbers/')).toBeUndefined();
 });
 

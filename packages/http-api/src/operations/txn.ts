@@ -4,7 +4,7 @@ import { instanceWithTagsOrNull } from '../records/instance';
 import { nodeRecord } from '../records/node';
 import { keyRecord } from '../records/key';
 import { json, operations } from '../description/operation';
-import { CONSISTENCY, LASTING } from '../description/parameters';
+import { CONSISTENCY, LASTING, flag, parameter } from '../description/parameters';
 import { queryMeta } from './query-meta';
 
 const result = schema.object(
@@ -33,7 +33,15 @@ export const txn = operations(COMMON, {
     limitedAs: 'Txn',
     summary: 'Applies operations on keys and the catalog: all, or none',
     needs: 'varies',
-    query: [...CONSISTENCY, LASTING],
+    query: [
+      ...CONSISTENCY,
+      LASTING,
+      parameter(
+        'bulk',
+        'Allows as many keys as a restore, and returns no results. All operations must be `set`, `cas`, `delete` or `delete-cas` of keys',
+        flag,
+      ),
+    ],
     body: json(schema.record('Transaction')),
     answer: json(outcome),
     others: { 409: { description: 'Nothing was applied', content: json(outcome) } },

@@ -12,7 +12,7 @@ export const ERROR_CODES = {
   'needs-approval': 'A key changes only with the approval of a second token. Nothing was written.',
   proposed: 'A restore or undo has proposed the old values, because the keys need approval.',
   refused:
-    'An operation of a transaction has failed for the reason in its `What`. The header of a transaction has one code for each of its `Errors`, with commas between them.',
+    'An operation of a transaction has failed for the reason in its `What`. The header of a transaction has one code for each of its first 128 `Errors`, with commas between them.',
 } as const;
 
 export type ErrorCode = keyof typeof ERROR_CODES;

@@ -7,7 +7,7 @@ import { namedTenant, type NamedTenant } from '../../http/request-tenant';
 import { meantCheckId, refuseMarkedNames } from '../catalog/registration-tenant';
 import { tenantNamedIn, type TxnRequest } from './txn.json';
 
-const tenantOfRequest = ({ reach, headers, query }: Call): NamedTenant =>
+export const tenantOfRequest = ({ reach, headers, query }: Call): NamedTenant =>
   namedTenant({ ...reach, tenancy: 'namespace' }, headers, query);
 
 const isOtherTenant = ({ partition, namespace }: NamedTenant): boolean =>

@@ -17,6 +17,8 @@ import { QueryRun, type QueryResources } from '../../http/queries/query-run';
 import { confirmTenancy } from '../../http/tenancy';
 import { OPTIONS, PERMITS, QUERY_RESOURCES } from '../../http/tokens';
 import { storedKeyProblem } from '../kv/kv-key';
+import { BULK_KEYS_MAX } from './bulk-limits';
+import { bulkBytesMax, checkBulk, isBulk } from './bulk-request';
 import { operationCodeOf } from './operation-code';
 import type { WholeOutcome } from './txn-results';
 import { namesTenant, qualifiedOperation, storedOperation } from './txn-tenants';
@@ -63,13 +65,17 @@ export class TxnController {
     const run = QueryRun.of(this.resources, call);
     const respond = (outcome: WholeOutcome): Promise<Reply> => replyOf(outcome, isReadOnly, call, run);
     if (errors.length > 0) return respond({ kind: 'txn', results: [], errors });
+    if (isBulk(call)) {
+      checkBulk(operations);
+      return respond(await this.txn.writeWithoutResults(operations, call.caller));
+    }
     if (isReadOnly) return respond(await this.txn.read(operations, isStale, run, call));
     return this.txn.write(call.query.has('lasting') ? operations.map(asLasting) : operations, call.caller, respond);
   }
 
-  private bodyOf(call: Call): Promise<Buffer> {
+  private async bodyOf(call: Call): Promise<Buffer> {
     const { kvMaxValueSize, txnMaxReqLen } = call.keyLimits;
-    const bytesMax = Math.max(kvMaxValueSize, txnMaxReqLen);
+    const bytesMax = Math.max(kvMaxValueSize, txnMaxReqLen, isBulk(call) ? await bulkBytesMax(call) : 0);
     return call.body(
       bytesMax,
       (size) => `Request body(${size} bytes) too large, max size: ${bytesMax} bytes. ${SIZE_HELP}`,
@@ -79,12 +85,9 @@ export class TxnController {
   private requestIn(body: Buffer, call: Call): TxnRequest {
     const { allowsAnyKey, kvMaxValueSize } = call.keyLimits;
     const request = decodeBytes(call, body, txnRequest, true, 'Failed to parse body: ') ?? [];
-    if (request.length > KV_TXN_OPERATIONS_MAX) {
-      throw new HttpError(
-        413,
-        `Transaction contains too many operations (${request.length} > ${KV_TXN_OPERATIONS_MAX})`,
-      );
-    }
+    const countMax = isBulk(call) ? BULK_KEYS_MAX : KV_TXN_OPERATIONS_MAX;
+    if (request.length > countMax)
+      throw new HttpError(413, `Transaction contains too many operations (${request.length} > ${countMax})`);
     for (const op of request) {
       if (!op?.KV) continue;
       if (!allowsAnyKey && STORES.has(op.KV.Verb)) this.checkKey(op.KV.Key);
@@ -114,7 +117,8 @@ async function replyOf(
 ): Promise<Reply> {
   const hasFailed = errors.length > 0;
   const common = isReadOnly ? READ_HEADERS : [];
-  const headers = hasFailed ? [...common, ERROR_CODE_HEADER, errors.map(operationCodeOf).join(',')] : common;
+  const codes = errors.slice(0, KV_TXN_OPERATIONS_MAX).map(operationCodeOf);
+  const headers = hasFailed ? [...common, ERROR_CODE_HEADER, codes.join(',')] : common;
   const rest = {
     Errors: hasFailed ? errors.map((error) => errorJson(error, hasTenants)) : null,
     ...(isReadOnly ? queryMetaJson(1, FRESH, '') : {}),

@@ -81,6 +81,11 @@ export class TxnService {
       throw serverError(appliedWithoutResults(error));
     }
   }
+
+  /** The leader does not send the results of many thousand operations. */
+  async writeWithoutResults(operations: readonly TxnOperation[], caller: Caller): Promise<WholeOutcome> {
+    return { ...asTxn(await this.writes.propose({ type: 'txn', operations }, caller)), results: [] };
+  }
 }
 
 function whole(results: TxnOutcome['results']): readonly TxnResult[] {

@@ -50,6 +50,21 @@ test.each(LAYOUTS)('an undo never counts as an approval, and refusals have codes
   }),
 );
 
+test.each(LAYOUTS)('a bulk transaction writes many keys or none, with the layout %s', (layout) =>
+  withCluster({ seed: 1, clientAgents: 1, layout }, async (cluster) => {
+    const ask = await prepare(cluster);
+    const keys = (length, Verb = 'cas') => Array.from({ length }, (_, at) => ({ KV: { Verb, Key: `app/${at}` } }));
+    const bulk = (operations, token = FIRST) => ask(token, 'PUT /txn?bulk', operations);
+    expect((await bulk(keys(1), '')).status).toBe(403);
+    expect((await bulk(keys(1, 'delete-tree'))).status).toBe(400);
+    expect((await bulk(keys(16_385))).status).toBe(413);
+    expect(reasonOf(await bulk([...keys(200), { KV: { Verb: 'set', Key: 'other' } }]))).toEqual([409, 'refused']);
+    // That is more than the leader returns results for.
+    expect(JSON.parse((await bulk(keys(4_100))).text)).toEqual({ Results: [], Errors: null });
+    expect(reasonOf(await bulk(keys(200)))).toEqual([409, Array(128).fill('changed').join()]);
+  }),
+);
+
 test.each([
   ['${value.email}', 200],
   // Without a claim in their names, all tokens of the method are one person.

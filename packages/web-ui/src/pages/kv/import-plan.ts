@@ -1,7 +1,6 @@
-import { count } from '../../parts/number';
 import { storedOf, type Entry } from './entry';
 import { requireName } from './key-name';
-import { OPERATIONS_MAX, type KeyOperation } from './transaction';
+import type { KeyOperation } from './transaction';
 import type { Transferred } from './transfer';
 
 export interface ImportPlan {
@@ -10,7 +9,7 @@ export interface ImportPlan {
   readonly sameCount: number;
 }
 
-/** Compares a file with the stored keys. Throws an error unless one transaction can write the difference. */
+/** Compares a file with the stored keys. Throws an error for a key that this page cannot write. */
 export function planImport(folder: string, given: readonly Transferred[], entries: readonly Entry[]): ImportPlan {
   const known = new Map(entries.map((entry) => [entry.Key, entry]));
   // Of a key that the file has twice, the last value counts, as with `tribune kv import`.
@@ -22,9 +21,5 @@ export function planImport(folder: string, given: readonly Transferred[], entrie
     requireName(key);
     return [{ key, index, after }];
   });
-  if (writes.length > OPERATIONS_MAX)
-    throw new Error(
-      `The file changes ${count(writes.length)} keys, and this page writes at most ${OPERATIONS_MAX}, in one transaction. Split the file, or use 'tribune kv import'`,
-    );
   return { writes, sameCount: wanted.length - writes.length };
 }

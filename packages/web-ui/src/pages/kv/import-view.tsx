@@ -10,7 +10,7 @@ import { readEntries } from './entry';
 import { planImport, type ImportPlan } from './import-plan';
 import { KeyChanges, type PlannedChange } from './key-changes';
 import styles from './kv.module.css';
-import { OPERATIONS_MAX, transact } from './transaction';
+import { transact } from './transaction';
 import { importOf, type Transferred } from './transfer';
 import { failureText, useAttempt } from './use-attempt';
 
@@ -50,7 +50,7 @@ export function ImportView({ folder }: { readonly folder: string }) {
   return (
     <div class={styles.form}>
       <h2>Import keys</h2>
-      <p class="quiet">All changes are written together, or none is. A file may change up to {OPERATIONS_MAX} keys.</p>
+      <p class="quiet">All changes are written together, or none is.</p>
       <label>
         A file from <code>tribune kv export</code>, or from Export in this menu:{' '}
         <input
@@ -62,6 +62,11 @@ export function ImportView({ folder }: { readonly folder: string }) {
       {problem && (
         <p role="alert" class={styles.wrong}>
           {failureText('Nothing was imported', problem)}
+        </p>
+      )}
+      {problem?.status === 413 && (
+        <p>
+          Split the file, or use <code>tribune kv import</code>, which writes it in parts.
         </p>
       )}
       {plan && changes && (

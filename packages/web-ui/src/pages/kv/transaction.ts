@@ -5,8 +5,6 @@ import { counted } from '../../parts/number';
 import type { Stored } from './draft';
 import { conflictText } from './entry';
 
-export const OPERATIONS_MAX = 128;
-
 /** Writes a key if it still has this index. Without `after`, it deletes the key. */
 export interface KeyOperation {
   readonly key: string;
@@ -17,7 +15,7 @@ export interface KeyOperation {
 /** Applies all operations, or none. The error says why the first one was refused. */
 export async function transact(operations: readonly KeyOperation[], message: string): Promise<void> {
   try {
-    await call('PUT /v1/txn', { message }, `[${operations.map(operationText).join()}]`);
+    await call('PUT /v1/txn', { message, bulk: true }, `[${operations.map(operationText).join()}]`);
   } catch (error) {
     const problem = problemOf(error);
     throw problem.kind === 'conflict' ? conflict(refusalText(problem, operations)) : error;
