@@ -73,6 +73,8 @@ describeClient('the shipped alerts in Prometheus (Debian)', ['prometheus', 'apt-
   async function startCluster() {
     cluster = await ProcessCluster.create({
       ...{ ...UNVARIED, clientAgents: 0 },
+      // While the disks hang, a leader that a busy machine has cost its role has no successor, which is another alert.
+      settings: { performance: { raft_multiplier: 5 } },
       portsOf: async () => ({ ...(await AgentProcess.choosePorts()), https: await freePort(), grpc_tls: -1 }),
       settingsOf: ({ name }) => tlsSettingsOf(true, join(folder, name), { hasPublicTls: true }),
     });

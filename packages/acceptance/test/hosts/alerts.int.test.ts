@@ -6,12 +6,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { ROOT } from '@tribune/testkit';
 import { rewriteLog } from '../../src/faults/rewrite-log';
 import { ARTIFACTS, bootWithReleases, installation } from '../../src/lab/hosts/artifacts';
-import {
-  configureServer,
-  delayFailures,
-  MANAGEMENT_TOKEN,
-  startInProductionShape,
-} from '../../src/lab/hosts/production-shape';
+import { configureServer, MANAGEMENT_TOKEN, startInProductionShape } from '../../src/lab/hosts/production-shape';
 import { Prometheus } from '../../src/lab/hosts/prometheus';
 import { curlWith, prints } from '../../src/lab/shell';
 
@@ -74,6 +69,12 @@ async function addSecondary(cluster, prometheus) {
 const scheduleSnapshots = ({ servers }) =>
   Promise.all(servers.map((server) => server.write('/etc/tribune.d/snapshots.json', SNAPSHOTS)));
 
+/** Once the disks hang, a leader that a busy machine has cost its role has no successor, which is another alert. */
+const tolerateStalls = ({ servers }) =>
+  Promise.all(
+    servers.map((server) => server.write('/etc/tribune.d/stalls.json', { performance: { raft_multiplier: 5 } })),
+  );
+
 const dropping = (port) =>
   `nft 'table ip fault { chain in { type filter hook input priority 0; th dport ${port} drop; th sport ${port} drop; }; }'`;
 
@@ -124,13 +125,18 @@ situation(
   },
 );
 
-situation('the disks of all servers hang', ['TribuneCommitsStalled'], async (cluster) => {
-  await cluster.web.start('writes', WRITES);
-  const hung = '-e trace=fdatasync -e inject=fdatasync:delay_exit=600s';
-  // A leader whose disk hangs alone gives way, and then the cluster can end up without one.
-  for (const server of await cluster.followersFirst())
-    await server.start('hung-disk', `exec strace -qf -o /dev/null ${hung} -p ${await server.property('MainPID')}`);
-});
+situation(
+  'the disks of all servers hang',
+  ['TribuneCommitsStalled'],
+  async (cluster) => {
+    await cluster.web.start('writes', WRITES);
+    const hung = '-e trace=fdatasync -e inject=fdatasync:delay_exit=600s';
+    // A leader whose disk hangs alone gives way, and then the cluster can end up without one.
+    for (const server of await cluster.followersFirst())
+      await server.start('hung-disk', `exec strace -qf -o /dev/null ${hung} -p ${await server.property('MainPID')}`);
+  },
+  tolerateStalls,
+);
 
 situation(
   'the network loses a server, the primary datacenter and gossip packets',
@@ -152,7 +158,6 @@ situation(
       `for _ in $(seq 150); do ${dropping(8301)}; sleep 6; nft delete table ip fault; sleep 2; done`,
     );
   },
-  delayFailures,
 );
 
 situation('the servers of the primary start empty', ['TribuneReplicationPaused'], async (cluster, prometheus) => {
