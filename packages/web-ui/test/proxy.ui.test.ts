@@ -83,6 +83,26 @@ test('behind a proxy that buffers responses, pages poll, and notice that their t
     expect(await page.getByText('polled').count()).toBe(0);
   }));
 
+test('tabs with different tokens are live, although the server does not end their polls', () =>
+  withProxy(async (proxy) => {
+    proxy.dropsOnce = true;
+    await register('unended');
+    const first = await tabAt(proxy.url, 'services');
+    await row(first, 'unended').waitFor();
+    const { SecretID } = await shop.call<any>('PUT /v1/acl/token', {
+      Policies: [{ Name: 'builtin/global-read-only' }],
+    });
+    const second = await first.context().newPage();
+    await second.goto(`${proxy.url}/ui/eu-central/sign-in?to=/ui/eu-central/services`);
+    await second.getByLabel('Token', { exact: true }).fill(SecretID);
+    await second.keyboard.press('Enter');
+    await row(second, 'unended').waitFor();
+    // A click by the user would give this tab the streams.
+    await row(first, 'unended').getByRole('link').first().dispatchEvent('click');
+    await first.getByRole('link', { name: /^Instances/ }).dispatchEvent('click');
+    await row(first, '10.0.0.1').waitFor();
+  }));
+
 // The old history is ahead of the new one, or the new one has passed it before the tab connects again.
 test.each([
   ['lower', 60, 0],

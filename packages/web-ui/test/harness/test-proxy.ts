@@ -9,6 +9,8 @@ export class TestProxy {
   isBuffering = false;
   /** It responds with 502, as if the agent were away. */
   isCutOff = false;
+  /** It drops `?once`, which a server of 0.6.0 does not know. */
+  dropsOnce = false;
   private readonly server: Server;
 
   private constructor(private readonly agentUrl: string) {
@@ -32,7 +34,8 @@ export class TestProxy {
   private pass(asked: IncomingMessage, response: ServerResponse): void {
     if (this.isCutOff) return void response.writeHead(502).end();
     const { method, headers } = asked;
-    const passed = request(this.agentUrl + asked.url, { method, headers, agent: false }, (answer) => {
+    const path = this.dropsOnce ? asked.url!.replace('&once=', '') : asked.url;
+    const passed = request(this.agentUrl + path, { method, headers, agent: false }, (answer) => {
       const begin = (): ServerResponse => response.writeHead(answer.statusCode!, answer.headers);
       answer.on('error', () => response.destroy());
       if (!this.isBuffering) answer.pipe(begin());

@@ -9,6 +9,9 @@ const REQUEST = 'GET /v1/watch';
  */
 const SILENCE_MS_MAX = { stream: 8_000, poll: 20_000 };
 
+/** A server of 0.6.0 does not end a poll. It is ended this long after its heartbeat. Milliseconds. */
+const POLL_END_MS = 100;
+
 /** A stream stays open. A poll ends as soon as it has delivered all changes, so it also passes a proxy that buffers responses. */
 export type Way = 'stream' | 'poll';
 
@@ -57,6 +60,7 @@ export class Watch {
       request.abort();
     };
     let alarm = setTimeout(giveUp, SILENCE_MS_MAX[way]);
+    let ending: ReturnType<typeof setTimeout> | undefined;
     try {
       const response = await this.send(way, request.signal);
       if (!response.ok) return { hadHeartbeat, wasSilent, problem: await problemIn(response, REQUEST) };
@@ -71,11 +75,14 @@ export class Watch {
           hadHeartbeat ||= event.data === '';
           this.take(event);
         }
+        if (way === 'poll' && hadHeartbeat && this.revision > 0)
+          ending ??= setTimeout(() => request.abort(), POLL_END_MS);
       }
     } catch {
       if (!request.signal.aborted) problem = notResponding(REQUEST);
     } finally {
       clearTimeout(alarm);
+      clearTimeout(ending);
     }
     return { hadHeartbeat, wasSilent, problem };
   }
