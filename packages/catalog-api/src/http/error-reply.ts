@@ -1,11 +1,10 @@
 import { NO_PATH } from '@tribune/pipeline';
 import { messageOf, type Logger } from '@tribune/platform';
-import { ERROR_CODE_HEADER, type HttpError } from '@tribune/platform/http-error';
+import { ERROR_CODE_HEADER, errorCodeOfText, type HttpError } from '@tribune/platform/http-error';
 import { unknownOutcome } from '@tribune/protocol';
 import { readable, withLocalNames } from '@tribune/tenancy';
 import { readOptions } from './read-options';
 import type { Call } from './call';
-import { errorCodeOf } from './error-code';
 import { httpErrorOf } from './http-error';
 import { readError } from './index-headers';
 import { text, type Reply } from './reply';
@@ -32,7 +31,7 @@ export function errorReply(error: unknown, call: Call, logger: Logger): Reply {
 
 function headersOf(error: HttpError): readonly string[] {
   const { retryAfterS, headers = [] } = error.detail;
-  const code = errorCodeOf(error);
+  const code = error.detail.errorCode ?? errorCodeOfText(error.status, error.message);
   return [
     ...headers,
     ...(retryAfterS === undefined ? [] : ['Retry-After', String(retryAfterS)]),

@@ -1,6 +1,7 @@
 import { CodedError } from '../errors/coded-error';
 import type { ErrorCode } from './error-codes';
 
+export { errorCodeOfText } from './error-code-of-text';
 export { ERROR_CODE_HEADER, ERROR_CODES, type ErrorCode } from './error-codes';
 
 export type HttpErrorDetail = {

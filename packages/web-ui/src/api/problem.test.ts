@@ -21,6 +21,13 @@ test.each([
   expect(await problemIn(response, 'GET /')).toEqual({ kind, code, message, status, request: 'GET /' });
 });
 
+test.each([
+  [403, 'ACL not found', 'unknown-token'],
+  [500, 'No cluster leader', 'no-leader'],
+])('%i with the text "%s" from a server of an earlier release has the code %s', async (status, message, code) => {
+  expect((await problemIn(new Response(message, { status }), '')).code).toBe(code);
+});
+
 test('the error page of a proxy is not shown as a message', async () => {
   const head = { status: 503, statusText: 'Service Unavailable', headers: { 'Content-Type': 'text/html' } };
   expect((await problemIn(new Response('<html>', head), '')).message).toBe('503 Service Unavailable');

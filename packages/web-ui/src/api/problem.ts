@@ -1,3 +1,4 @@
+import { errorCodeOfText } from '../../../platform/src/http/error-code-of-text';
 import { ERROR_CODE_HEADER, type ErrorCode } from '../../../platform/src/http/error-codes';
 
 /**
@@ -64,10 +65,11 @@ export function problemOf(error: unknown): Problem {
 /** Reads a response that is no success. */
 export async function problemIn(response: Response, request: string): Promise<Problem> {
   const { status, statusText, headers } = response;
-  const code = (headers.get(ERROR_CODE_HEADER) ?? undefined) as ErrorCode | undefined;
   // A proxy's own errors are whole pages.
   const text = headers.get('content-type')?.startsWith('text/html') ? '' : await response.text().catch(() => '');
-  return { kind: kindOf(status, code), code, message: text.trim() || `${status} ${statusText}`, request, status };
+  const message = text.trim() || `${status} ${statusText}`;
+  const code = (headers.get(ERROR_CODE_HEADER) as ErrorCode | null) ?? errorCodeOfText(status, message);
+  return { kind: kindOf(status, code), code, message, request, status };
 }
 
 export function kindOf(status: number, code?: ErrorCode): ProblemKind {
