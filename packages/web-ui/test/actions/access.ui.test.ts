@@ -28,6 +28,7 @@ function about(kind) {
   const change = (scene) => scene.api(`PUT ${address(scene)}`, { ...given(scene.name), Description: 'theirs' });
   return {
     rules,
+    isShared: kind !== 'auth-method',
     arrange: ({ api, name }) => api(`PUT /v1/acl/${kind}`, { ...given(name), Description: name }),
     path: ({ arranged }) => `access/${place}/${arranged[id]}`,
     read: (scene) => scene.api(`GET ${address(scene)}`),

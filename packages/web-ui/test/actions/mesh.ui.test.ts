@@ -23,6 +23,7 @@ const INTENTION = {
 
 const ENTRY = {
   rules,
+  isShared: true,
   arrange: async (scene) => {
     await register(scene);
     await setDefaults(scene, 'http');
@@ -75,6 +76,7 @@ describeActions([
   {
     ...INTENTION,
     title: 'edit an intention, while another one of its destination changes',
+    isShared: true,
     begin: async (scene) => {
       await scene.click(`Actions for web → ${scene.name}`, 'Edit');
       await scene.dialog.getByLabel('Description').fill('mine');

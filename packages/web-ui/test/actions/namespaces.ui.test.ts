@@ -24,6 +24,7 @@ describeActions(
     },
     {
       title: 'edit a namespace',
+      isShared: true,
       rules: OPERATOR,
       arrange: create,
       path,

@@ -21,6 +21,8 @@
  *     ]);
  */
 import type { Locator, Page } from 'playwright-core';
+import { eventually } from '@tribune/testkit';
+import { PRIMARY, startSecondary } from './secondary';
 import { Stage, type Api, type Site } from './stage';
 
 export interface Scene {
@@ -65,6 +67,8 @@ export interface Action {
   readonly meanwhile: (Outcome & { readonly change: Step }) | string;
   /** The reason why it does not run in a namespace. */
   readonly withoutNamespace?: string;
+  /** It changes what the primary datacenter keeps for all, so it also runs in a secondary one. */
+  readonly isShared?: boolean;
 }
 
 export interface ActionOptions {
@@ -80,6 +84,7 @@ interface Run {
   readonly isRestricted?: boolean;
   readonly isDisturbed?: boolean;
   readonly namespace?: string;
+  readonly isInSecondary?: boolean;
 }
 
 const NAMESPACE = 'team';
@@ -106,15 +111,42 @@ export function describeActions(actions: readonly Action[], { hcl, start, prepar
       beforeAll(() => stage.addNamespace(NAMESPACE));
       testAll(inNamespace, { namespace: NAMESPACE });
     });
+  const shared = actions.filter(({ isShared }) => isShared);
+  if (shared.length > 0) describe('in a secondary datacenter', () => testInSecondary(shared, prepare));
 }
 
-async function perform(stage: Stage, action: Action, { isRestricted, isDisturbed, namespace }: Run): Promise<void> {
+function testInSecondary(actions: readonly Action[], prepare: ActionOptions['prepare']): void {
+  let stage: Stage;
+  beforeAll(async () => {
+    stage = await Stage.open(startSecondary);
+    await prepare?.(stage.api());
+  });
+  afterAll(() => stage.close());
+  for (const action of actions) {
+    test(action.title, () => perform(stage, action, { isInSecondary: true }));
+    test(`${action.title}, after somebody else's change`, () =>
+      perform(stage, action, { isInSecondary: true, isDisturbed: true }));
+  }
+}
+
+/** Waits until the copy equals the original in all but its indexes. */
+function replicated(stage: Stage, { read }: Action, scene: Scene): Promise<unknown> {
+  const textIn = async (datacenter: string) =>
+    JSON.stringify([await read({ ...scene, api: stage.api(undefined, datacenter) })], (name, value: unknown) =>
+      name.endsWith('Index') ? undefined : value,
+    );
+  return eventually('the replication', async () => (await textIn(PRIMARY)) === (await textIn(stage.site.datacenter)));
+}
+
+async function perform(stage: Stage, action: Action, run: Run): Promise<void> {
+  const { isRestricted, isDisturbed, namespace, isInSecondary } = run;
   const empty = sceneOn(stage, namespace);
   const scene = { ...empty, arranged: await action.arrange?.(empty) };
   const given = <T>(value: Given<T>): T => (typeof value === 'function' ? (value as (of: Scene) => T)(scene) : value);
   const secret = isRestricted ? await stage.tokenWith(scene.name, given(action.rules)) : undefined;
   const meanwhile = isDisturbed && typeof action.meanwhile !== 'string' ? action.meanwhile : undefined;
   const { says, stored } = meanwhile ?? action.done;
+  if (isInSecondary) await replicated(stage, action, scene);
   await stage.show(given(action.path), secret, namespace);
   await stage.explaining(async () => {
     await action.begin(scene);
@@ -122,6 +154,7 @@ async function perform(stage: Stage, action: Action, { isRestricted, isDisturbed
     await (typeof action.confirm === 'string' ? scene.click(action.confirm) : action.confirm(scene));
     await scene.page.getByText(given(says)).filter({ visible: true }).first().waitFor();
   });
+  if (isInSecondary) await replicated(stage, action, scene);
   expect({ stored: await action.read(scene) }).toMatchObject({ stored: given(stored) });
   stage.checkPages();
 }
@@ -134,5 +167,13 @@ function sceneOn(stage: Stage, namespace: string | undefined): Scene {
     for (const name of names) await usable.getByRole('button', { name, exact: true }).first().click();
   };
   const name = `run-${String(++runs).padStart(3, '0')}`;
-  return { api: stage.api(namespace), name, namespace, arranged: undefined, page, dialog, click };
+  return {
+    api: stage.api(namespace, stage.site.datacenter),
+    name,
+    namespace,
+    arranged: undefined,
+    page,
+    dialog,
+    click,
+  };
 }

@@ -35,11 +35,12 @@ export class Stage {
     return new Stage(site, browser, page);
   }
 
-  api(namespace?: string): Api {
+  api(namespace?: string, datacenter?: string): Api {
     return async (line, body) => {
       const space = line.indexOf(' ');
       const [method, url] = [line.slice(0, space), new URL(line.slice(space + 1), this.site.url)];
       if (namespace && !url.searchParams.has('ns')) url.searchParams.set('ns', namespace);
+      if (datacenter) url.searchParams.set('dc', datacenter);
       const headers = { 'X-Consul-Token': this.site.secret };
       const sent = typeof body === 'object' ? JSON.stringify(body) : body;
       const response = await fetch(url, { method, headers, body: sent });

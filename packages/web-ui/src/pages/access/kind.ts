@@ -13,8 +13,8 @@ export interface Kind<T extends Stored, Row extends Stored = T> {
   readonly useAll: (options: AnswerOptions) => Answer<readonly Row[]>;
   readonly useOne: (id: string | undefined) => Answer<T>;
   readonly create: (given: T) => Promise<T>;
-  /** These two fail if the stored object no longer has the `ModifyIndex` of the given one. */
-  readonly change: (given: T) => Promise<T>;
+  /** These two fail if the stored object is no longer the one that was seen. */
+  readonly change: (given: T, seen: T) => Promise<T>;
   readonly remove: (seen: T) => Promise<unknown>;
   readonly idOf: (object: Row) => string;
   readonly nameOf: (object: Row) => string;

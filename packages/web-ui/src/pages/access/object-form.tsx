@@ -1,6 +1,7 @@
 import { capital } from '../../parts/capital';
 import type { ComponentChildren } from 'preact';
 import { useRef, useState } from 'preact/hooks';
+import { isInPrimary } from '../../api/original';
 import { problemOf } from '../../api/problem';
 import { refresh } from '../../live/answers';
 import { missing } from '../../live/permissions';
@@ -104,6 +105,8 @@ async function create<T extends Stored>(kind: ObjectViews<T>['kind'], { value, d
 }
 
 async function update<T extends Stored>(kind: ObjectViews<T>['kind'], { value, base, saved }: Draft<T>): Promise<void> {
-  saved(await kind.change({ ...value, ModifyIndex: base.ModifyIndex }));
+  const result = await kind.change(value, base);
+  // The result can have the primary's index. Of the copy's next index, it is only known that it is higher.
+  saved(isInPrimary() ? result : { ...result, ModifyIndex: base.ModifyIndex + 1 });
   say('Saved');
 }

@@ -56,8 +56,8 @@ export const METHOD: Kind<AuthMethod, Omit<AuthMethod, 'Config'>> = {
   useAll: (options) => useAnswer('GET /v1/acl/auth-methods', {}, options).value,
   useOne: (id) => useAnswer('GET /v1/acl/auth-method/{name}', id === undefined ? undefined : { name: id }).value,
   create: async (given) => call('PUT /v1/acl/auth-method', { cas: 0 }, writable(given)),
-  change: async (given) =>
-    call('PUT /v1/acl/auth-method/{name}', { name: given.Name, cas: given.ModifyIndex }, writable(given)),
+  change: async (given, seen) =>
+    call('PUT /v1/acl/auth-method/{name}', { name: given.Name, cas: seen.ModifyIndex }, writable(given)),
   remove: ({ Name, ModifyIndex }) => call('DELETE /v1/acl/auth-method/{name}', { name: Name, cas: ModifyIndex }),
   idOf: ({ Name }) => Name,
   nameOf: ({ Name, DisplayName }) => DisplayName || Name,

@@ -11,7 +11,7 @@ import { say } from '../../../shell/toast';
 import { pageOf } from '../kind';
 import { ANONYMOUS, tokenName, type Token } from '../objects';
 import { isHidden } from './token-facts';
-import { TOKEN } from './token-kind';
+import { indexOfToken, TOKEN } from './token-kind';
 
 export function TokenActions({ token }: { readonly token: Token }) {
   const isOwn = token.AccessorID === current.value?.accessor;
@@ -67,7 +67,7 @@ function askClone(token: Token): void {
     verb: 'Clone',
     act: async () => {
       const Description = description.value;
-      const seen = { accessor: token.AccessorID, cas: token.ModifyIndex };
+      const seen = { accessor: token.AccessorID, cas: await indexOfToken(token) };
       const clone = await call('PUT /v1/acl/token/{accessor}/clone', seen, { Description });
       go(pageOf(TOKEN, clone.AccessorID));
       return 'Token created';

@@ -1,3 +1,4 @@
+import { casOf, equalsIn } from '../../../api/original';
 import { call } from '../../../api/request';
 import { useAnswer } from '../../../live/answers';
 import { address } from '../../../shell/router';
@@ -21,6 +22,16 @@ function writable(token: Token) {
   return { Name, Description, Roles, Local, ...privilegesOf(token) };
 }
 
+/** Returns `cas` for a token on the screen. A local token is no copy. */
+export const indexOfToken = async (seen: Token): Promise<number> =>
+  seen.Local
+    ? seen.ModifyIndex
+    : casOf<Token>(seen.ModifyIndex, {
+        noun: 'token',
+        read: (dc) => call('GET /v1/acl/token/{accessor}', { accessor: seen.AccessorID, dc }),
+        isSeen: equalsIn(writable, seen),
+      });
+
 /** Cloned by a call of its own. */
 export const TOKEN: Kind<Token> = {
   place: 'tokens',
@@ -36,10 +47,14 @@ export const TOKEN: Kind<Token> = {
       call('PUT /v1/acl/token', {}, { ...body, Policies: [...Policies, ...links] }),
     );
   },
-  change: (given) =>
-    call('PUT /v1/acl/token/{accessor}', { accessor: given.AccessorID, cas: given.ModifyIndex }, writable(given)),
-  remove: ({ AccessorID, ModifyIndex }) =>
-    call('DELETE /v1/acl/token/{accessor}', { accessor: AccessorID, cas: ModifyIndex }),
+  change: async (given, seen) =>
+    call(
+      'PUT /v1/acl/token/{accessor}',
+      { accessor: given.AccessorID, cas: await indexOfToken(seen) },
+      writable(given),
+    ),
+  remove: async (seen) =>
+    call('DELETE /v1/acl/token/{accessor}', { accessor: seen.AccessorID, cas: await indexOfToken(seen) }),
   idOf: ({ AccessorID }) => AccessorID,
   nameOf: tokenName,
   blank: () => ({ AccessorID: '', SecretID: '', Description: '', Local: false, CreateTime: NO_TIME, ModifyIndex: 0 }),

@@ -1,3 +1,4 @@
+import { equalsIn, presentIndex } from '../../../api/original';
 import { call, type BodyTo } from '../../../api/request';
 import type { Sides } from './names';
 import type { Rule } from './rule';
@@ -20,10 +21,9 @@ export async function deleteRule(seen: Rule): Promise<void> {
 }
 
 /** All rules of a destination share one index. A change of another rule is no conflict. */
-async function indexOf(seen: Rule): Promise<Rule['ModifyIndex']> {
-  const now = await call('GET /v1/connect/intentions/exact', parametersOf(seen)).catch(() => seen);
-  return (contentOf(now) === contentOf(seen) ? now : seen).ModifyIndex;
-}
-
-const contentOf = ({ Action, Description, Permissions }: Rule): string =>
-  JSON.stringify([Action, Description, Permissions]);
+const indexOf = (seen: Rule): Promise<number> =>
+  presentIndex<Rule>({
+    noun: 'intention',
+    read: (dc) => call('GET /v1/connect/intentions/exact', { ...parametersOf(seen), dc }),
+    isSeen: equalsIn(({ Action, Description, Permissions }) => [Action, Description, Permissions], seen),
+  });

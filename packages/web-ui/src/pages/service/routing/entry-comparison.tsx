@@ -9,6 +9,7 @@ import { count } from '../../../parts/number';
 import { Loading, ProblemView } from '../../../parts/state-view';
 import { go, withQuery } from '../../../shell/router';
 import { entryText, entryTitle, kindNamed, type ConfigEntry } from './entry';
+import { indexOfEntry, seenEntry } from './entry-index';
 import type { EntryProps } from './entry-view';
 import styles from './routing.module.css';
 
@@ -31,7 +32,13 @@ export function EntryComparison({ name, kind, entry, change, isLatest, revision 
   const { resource } = kindNamed(kind)!;
   const what: Versioned = {
     ...{ name: entryTitle(kind, name), content: 'Entry' },
-    restore: (aim) => call('PUT /v1/config/{kind}/{name}', { ...{ kind, name, cas: entry?.ModifyIndex ?? 0 }, ...aim }),
+    restore: async (aim) =>
+      call('PUT /v1/config/{kind}/{name}', {
+        kind,
+        name,
+        cas: await indexOfEntry(kind, name, seenEntry(entry)),
+        ...aim,
+      }),
     command: { name: 'config restore', flags: { kind, name } },
   };
   return (

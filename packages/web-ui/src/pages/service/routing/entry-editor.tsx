@@ -12,13 +12,14 @@ import { go, withQuery } from '../../../shell/router';
 import { say } from '../../../shell/toast';
 import { useShortcuts } from '../../../shell/use-shortcuts';
 import { entryIn, entryText, entryTitle, isOfService, kindNamed, type ConfigEntry } from './entry';
+import { indexOfEntry, seenEntry, type SeenEntry } from './entry-index';
 import type { EntryProps } from './entry-view';
 import styles from './routing.module.css';
 
 /** What the user has typed, and what he began with. */
 interface Edit {
   readonly text: string;
-  readonly base: { readonly text: string; readonly index: number };
+  readonly base: SeenEntry;
 }
 
 const close = (): void =>
@@ -27,7 +28,7 @@ const close = (): void =>
 /** Edits one entry. Somebody else's change is never overwritten unseen. */
 export function EntryEditor({ name, kind, entry, given, isHidden }: EntryProps & { readonly isHidden: boolean }) {
   const { template, resource, title } = kindNamed(kind)!;
-  const stored = { text: entry ? entryText(entry) : '', index: entry?.ModifyIndex ?? 0 };
+  const stored = seenEntry(entry);
   /** Undefined while nothing is typed: then the editor follows what is stored. */
   const [edit, setEdit] = useKeptState<Edit>(`entry ${kind} ${name}`);
   const base = edit?.base ?? stored;
@@ -43,7 +44,8 @@ export function EntryEditor({ name, kind, entry, given, isHidden }: EntryProps &
     (isOld && 'Somebody else has changed it. Compare first.');
   const save = async (): Promise<void> => {
     try {
-      const isSaved = await call('PUT /v1/config', { cas: base.index }, entryIn(typed.current, kind, name));
+      const edited = entryIn(typed.current, kind, name);
+      const isSaved = await call('PUT /v1/config', { cas: await indexOfEntry(kind, name, base) }, edited);
       if (!isSaved) throw new Error('Somebody else has changed this entry. Compare the versions, then save again.');
       setEdit(undefined);
       say(`${entryTitle(kind, name)} is saved`);
@@ -73,7 +75,7 @@ export function EntryEditor({ name, kind, entry, given, isHidden }: EntryProps &
           </Button>
         )}
         {entry && (
-          <Button look="quiet" writes isOff={off} onClick={() => askToDelete(entry)}>
+          <Button look="quiet" writes isOff={off} onClick={() => askToDelete(entry, stored)}>
             Delete
           </Button>
         )}
@@ -103,14 +105,15 @@ export function EntryEditor({ name, kind, entry, given, isHidden }: EntryProps &
   );
 }
 
-const askToDelete = ({ Kind, Name, ModifyIndex }: ConfigEntry): void =>
+const askToDelete = ({ Kind, Name }: ConfigEntry, seen: SeenEntry): void =>
   ask({
     title: `Delete ${entryTitle(Kind, Name)}?`,
     text: 'Requests follow the other entries and the defaults at once.',
     commands: () => [{ name: 'config delete', flags: { kind: Kind, name: Name } }],
     verb: 'Delete',
     act: async () => {
-      const isDeleted = await call('DELETE /v1/config/{kind}/{name}', { kind: Kind, name: Name, cas: ModifyIndex });
+      const cas = await indexOfEntry(Kind, Name, seen);
+      const isDeleted = await call('DELETE /v1/config/{kind}/{name}', { kind: Kind, name: Name, cas });
       if (!isDeleted) throw new Error('Somebody else has changed it meanwhile.');
       close();
       return `${entryTitle(Kind, Name)} is deleted`;
