@@ -6,7 +6,7 @@ import { NO_NAME } from '@tribune/tenancy';
 import type { KeyChanges } from '../kv/changes/key-changes';
 import { keyState } from '../kv/changes/key-state';
 import { PROPOSALS_MAX } from '../kv/restore/restore-proposals';
-import { operationCodeOf } from '../txn/operation-code';
+import { operationCodeOf } from '../kv/operation-code';
 import { needsApproval } from './key-effects';
 import type { Plan } from './plan';
 

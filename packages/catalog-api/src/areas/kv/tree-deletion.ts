@@ -8,8 +8,8 @@ import { inTenant, kvList, type Command, type ReadTables } from '@tribune/state-
 import type { KvEntry } from '@tribune/model';
 import { tenantOf, type StoredName } from '@tribune/tenancy';
 import { keyTopics } from '../../watch/projections/keys';
-import { exceededBulkLimit } from '../txn/bulk-limits';
-import { operationCodeOf } from '../txn/operation-code';
+import { exceededBulkLimit } from './bulk-limits';
+import { operationCodeOf } from './operation-code';
 
 /** `DELETE ?recurse&unchanged-since=`: deletes the keys below a prefix only in the versions that the caller has seen. */
 @Injectable()

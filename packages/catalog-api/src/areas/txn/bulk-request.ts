@@ -2,7 +2,7 @@ import { toWrite } from '@tribune/acl';
 import { badRequest, HttpError } from '@tribune/platform/http-error';
 import type { TxnOperation } from '@tribune/state-store';
 import type { Call } from '../../http/call';
-import { exceededBulkLimit } from './bulk-limits';
+import { exceededBulkLimit } from '../kv/bulk-limits';
 import { tenantOfRequest } from './txn-tenants';
 
 const VERBS: ReadonlySet<string> = new Set(['set', 'cas', 'delete', 'delete-cas']);

@@ -10,7 +10,7 @@ import type { RowSubject } from '../../history/past-table';
 import { RestoreTarget, type RestoreAim } from '../../history/restore-target';
 import { QueryRun, type QueryResources } from '../../../http/queries/query-run';
 import { ACCESS, QUERY_RESOURCES } from '../../../http/tokens';
-import { operationCodeOf } from '../../txn/operation-code';
+import { operationCodeOf } from '../operation-code';
 import { KeyChanges } from '../changes/key-changes';
 import { CHANGE_TOPICS, needingApproval } from '../changes/key-state';
 import { KeyHistory } from '../history/key-history';

@@ -4,7 +4,7 @@ import { HttpError } from '@tribune/platform/http-error';
 import type { Command, ReadTables } from '@tribune/state-store';
 import type { StoredName } from '@tribune/tenancy';
 import type { FoundTarget } from '../../history/restore-target';
-import { BULK_KEYS_MAX, exceededBulkLimit } from '../../txn/bulk-limits';
+import { BULK_KEYS_MAX, exceededBulkLimit } from '../bulk-limits';
 import { hasSameContent, type RestorePlan } from './restore-plan';
 
 /** One transaction. It has more operations than `/v1/txn` accepts, so that a whole prefix changes at once. */
