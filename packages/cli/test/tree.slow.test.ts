@@ -26,6 +26,7 @@ describe.each(leaves)('%s', (path, leaf) => {
     expect(stdout.startsWith(`Usage: tribune ${path}`)).toBe(true);
     for (const flag of Object.keys(flagsOf(manualOf(leaf))))
       expect(stdout).toMatch(new RegExp(`^  -${flag}(=<.+>)?$`, 'm'));
+    expect(stdout).not.toMatch(/^HTTP API Options$.*^Command Options$/ms);
     for (const line of stdout.split('\n')) expect(line.length).toBeLessThanOrEqual(82);
   });
 

@@ -48,7 +48,7 @@ export function flagsOf<F extends DescribedFlags>({ api, flags }: Manual<F>): F 
 }
 
 export function helpOf({ usage, about, api, flags }: Manual): string {
-  const sections = flagSection('HTTP API Options', httpFlagsOf(api)) + flagSection('Command Options', flags);
+  const sections = flagSection('Command Options', flags) + flagSection('HTTP API Options', httpFlagsOf(api));
   return `Usage: tribune ${usage}\n\n${about}\n${sections}`;
 }
 
