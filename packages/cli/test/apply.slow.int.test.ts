@@ -206,6 +206,7 @@ test.each<[string, Contents]>([
   ['kv.json: "/a": invalid key name', { 'kv.json': [{ key: '/a' }] }],
   ['are the records of directories', { 'kv/tribune/apply/other': '{}' }],
   ['secrets must be a list', { 'tribune.hcl': 'name = "x"\nsecrets = "kv/"' }],
+  ['trim_final_newlines must be true or false', { 'tribune.hcl': 'name = "x"\ntrim_final_newlines = "kv/"' }],
   ['at most 4 MiB as JSON', { 'kv/a': 'x'.repeat(3_500_000) }],
   ['kv/large: the value is too large', { 'kv/large': 'x'.repeat(524_289) }],
 ])('a directory is not valid, with or without a cluster: %s', async (problem, contents) => {
@@ -214,6 +215,18 @@ test.each<[string, Contents]>([
   for (const words of [['plan'], ['plan', '-offline'], ['apply']])
     expect(await tribune(3, ...words, root)).toContain(problem);
   expect(await valueOf('invalid')).toBe('');
+});
+
+test.each([
+  [true, ['EUR', 'a\r\nb', '']],
+  [false, ['EUR\n', 'a\r\nb\r\n\r\n', '\n']],
+])('with trim_final_newlines = %s, files give the values %j', async (trims, values) => {
+  const root = directory('lines', {
+    'tribune.hcl': `name = "lines"\ntrim_final_newlines = ${trims}`,
+    ...{ 'kv/lines/0': 'EUR\n', 'kv/lines/1': 'a\r\nb\r\n\r\n', 'kv/lines/2': '\n' },
+  });
+  await tribune(0, 'apply', root);
+  expect(await Promise.all(values.map((_, at) => valueOf(`lines/${at}`)))).toEqual(values);
 });
 
 test('a link, and changes that do not fit into one log entry, are refused', async () => {

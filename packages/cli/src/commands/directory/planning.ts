@@ -1,6 +1,4 @@
 /** Makes the plan of a directory, at the servers or in this process. */
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
 import type { PlanJson } from '@tribune/catalog-api';
 import { CommandError, usageError } from '../../errors/command-error';
 import { optionalText, toggle, type FlagValues } from '../../flags/flag';
@@ -11,7 +9,7 @@ import type { HttpClient } from '../../http/http-client';
 import { tenantParameters, type Tenancy } from '../../tenancy/tenancy';
 import { directories } from './directories';
 import { InvalidDirectory } from './files';
-import { IDENTITY_FILE, readIdentity } from './identity';
+import { IDENTITY_FILE, optionalIdentity, readIdentity } from './identity';
 import type { ShownPlan } from './plan-text';
 import { DirectoryContents } from './read-directory';
 import { schemaProblems } from './schemas';
@@ -107,9 +105,7 @@ export async function planOffline(root: string, base: string | undefined, prunes
   return shown(plan, own);
 }
 
-/** The directory of -base needs no identity. */
-const secretsOf = ({ root }: DirectoryContents): readonly string[] =>
-  existsSync(join(root, IDENTITY_FILE)) ? readIdentity(root).secrets : [];
+const secretsOf = ({ root }: DirectoryContents): readonly string[] => optionalIdentity(root)?.secrets ?? [];
 
 async function refuseInvalid(plan: PlanJson, contents: DirectoryContents): Promise<void> {
   const problems = [

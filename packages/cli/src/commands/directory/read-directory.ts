@@ -8,7 +8,7 @@ import { parseEntry } from '../config/entry-file';
 import { readEntries } from '../kv/export-import';
 import { directories } from './directories';
 import { Files, InvalidDirectory, type FileProblem } from './files';
-import { IDENTITY_FILE } from './identity';
+import { IDENTITY_FILE, optionalIdentity } from './identity';
 import { IGNORE_FILE } from './ignored-files';
 import { entriesOfIntentions } from './intention-files';
 
@@ -93,8 +93,15 @@ function unknownPart(name: string): string {
 }
 
 function keyFiles(files: Files, paths: readonly string[]): readonly Declared[] {
-  return each(files, paths, (bytes, file) => ({ Key: file.slice('kv/'.length), Value: bytes.toString('base64') }));
+  const valueOf = optionalIdentity(files.root)?.trimsNewlines ? withoutFinalNewlines : (bytes: Buffer) => bytes;
+  return each(files, paths, (bytes, file) => ({
+    Key: file.slice('kv/'.length),
+    Value: valueOf(bytes).toString('base64'),
+  }));
 }
+
+const withoutFinalNewlines = (bytes: Buffer): Buffer =>
+  bytes.subarray(0, bytes.findLastIndex((byte) => byte !== 0x0a && byte !== 0x0d) + 1);
 
 function exportedKeys(files: Files, paths: readonly string[]): readonly Declared[] {
   return paths.flatMap((file) =>
