@@ -1,6 +1,6 @@
 #!/usr/bin/env node
 // `npm run package`: makes the single executables, archives, and npm, Debian and RPM packages in dist/packages, for x64 and arm64, with
-// their checksums and an SBOM. Words choose some of them: `npm run package -- npm x64`. The same commit always gives the same files,
+// their checksums and an SBOM. Words choose some of them: `npm run package -- deb x64`. The same commit always gives the same files,
 // except for V8's code cache in the executables and RPMs.
 import { createHash } from 'node:crypto';
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -28,7 +28,7 @@ async function makers(build) {
     { words: ['npm'], make: () => npmPackage(build) },
     ...LIBRARIES.map((name) => ({ words: [name], make: () => libraryPackage(name, build) })),
     { words: ['deb', 'consul'], make: () => consulLinks(build) },
-    ...['x64', 'arm64'].flatMap((arch) => [
+    ...ARCHITECTURES.flatMap((arch) => [
       { words: ['deb', arch], make: () => debianPackage(build, arch) },
       { words: ['archive', arch], make: () => portableArchive(build, arch) },
       { words: ['executable', arch], needsLinux: true, make: () => executable(build, arch) },
@@ -39,11 +39,20 @@ async function makers(build) {
   ];
 }
 
+const ARCHITECTURES = ['x64', 'arm64'];
+
+/** Beside a kind that exists for each architecture, an architecture narrows that kind. Otherwise it stands for all of its packages. */
+function isChosen(one, all, words) {
+  const hasArchitecture = (maker) => maker.words.some((word) => ARCHITECTURES.includes(word));
+  const isNamed = (maker) => maker.words.every((word) => words.includes(word));
+  const isNarrowed = all.some((maker) => hasArchitecture(maker) && isNamed(maker));
+  return isNarrowed ? isNamed(one) : one.words.some((word) => words.includes(word));
+}
+
 function chosen(all, words) {
   const known = new Set(all.flatMap((one) => one.words));
   const unknown = words.filter((word) => !known.has(word));
-  if (unknown.length === 0)
-    return all.filter((one) => words.length === 0 || words.some((word) => one.words.includes(word)));
+  if (unknown.length === 0) return all.filter((one) => words.length === 0 || isChosen(one, all, words));
   console.error(`There is no package ${unknown.join(', ')}; the words are ${[...known].join(', ')}.`);
   process.exit(1);
 }
