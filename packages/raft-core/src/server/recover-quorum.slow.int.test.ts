@@ -89,9 +89,12 @@ describe('the recovery of a lost quorum', () => {
     await start(3, 8_192);
     await write(servers[0]!.state, setKey('a', '1'));
     await eventually(() => servers.every((server) => value(server, 'a') === '1'));
-    const [ahead, ...behind] = servers as [TestServer, TestServer, TestServer];
+    const ahead = await eventually(leader);
+    const behind = servers.filter((server) => server !== ahead);
     for (const server of servers) pool.setStatus(server.name, 'failed');
-    await Promise.all(servers.map((server) => server.stop()));
+    // A leader that stops first hands over its role, which would give another log a later term.
+    await Promise.all(behind.map((server) => server.stop()));
+    await ahead.stop();
     // Entries that only one server has: the other two could elect a leader without it.
     const log = new LevelLogStore({ directory: join(ahead.dataDir, 'log'), serverId: ahead.id });
     const { hardState, lastIndex } = await log.open();
