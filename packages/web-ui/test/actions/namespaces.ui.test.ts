@@ -1,3 +1,4 @@
+import { eventually } from '@tribune/testkit';
 import { describeActions, type Scene } from '../harness/actions';
 
 const OPERATOR = 'operator = "write" acl = "read"';
@@ -73,5 +74,11 @@ describeActions(
       meanwhile: { ...overwritten, says: 'another namespace has its name now', stored: ['theirs', undefined] },
     },
   ],
-  { prepare: (api) => api('PUT /v1/operator/tenancy', { Enabled: true }) },
+  {
+    prepare: async (api) => {
+      await api('PUT /v1/operator/tenancy', { Enabled: true });
+      // A secondary datacenter learns of it by replication.
+      await eventually('tenancy is enabled', () => api('GET /v1/namespaces'));
+    },
+  },
 );
