@@ -40,7 +40,7 @@ function hasPassed(task) {
 function printFullTier(tasks) {
   const count = tasks.flatMap((task) => filesOf({ ...task, tier: 'full' })).length;
   if (count === 0) return;
-  console.log(`This was the quick tier. \`npm run test:full\` adds ${count} test ${count === 1 ? 'file' : 'files'}. For all packages, it takes about 40 minutes, and covers
+  console.log(`This was the quick tier. \`npm run test:full\` adds ${count} test ${count === 1 ? 'file' : 'files'}. For all packages, it takes about 45 minutes, and covers
 clusters under faults, all generated tests, the simulator's scenarios, all of Consul's recorded responses, the manual's commands, and the web UI.`);
 }
 

@@ -19,11 +19,11 @@ const JOB_SECONDS_MAX = 60;
 const SLOW_FILES = [
   [/^acceptance\/test\/matrix\/paths\./, 200],
   [/^acceptance\/test\/matrix\/(changes|leaks|large-values|limits)\./, 100],
+  // These mostly wait, so they would leave the cores idle at the end.
+  [/^launcher\/test\/(borrowed-topics|mesh-outage|permissions|tenants)\./, 70],
   [/^(acceptance\/test\/matrix\/sample|simulator\/src\/agents\/scenarios\/components)\./, 60],
-  [
-    /^(conformance\/test\/(consul|namespace)|simulator\/src\/agents\/(drills\/drills|round\/round|.*simulate-\w+))\./,
-    60,
-  ],
+  [/^(conformance\/test\/(consul|namespace)|simulator\/src\/agents\/(drills\/drills|.*simulate-\w+))\./, 60],
+  [/^launcher\/.*\.slow\.int\./, 15],
   [/^(client\/test\/package|gossip\/test\/stock-consul|nestjs\/test\/leader)\./, 40],
   [/^(simulator\/.*\.smoke|conformance\/test\/sample)\./, 30],
   [/^web-ui\/test\/actions\//, 30],

@@ -13,5 +13,4 @@ export { GATEWAY_TOKEN, PIECES_TOKEN } from './divided-agent';
 export { createToken, REPLICATION_TOKEN, withFederation } from './federation/federation';
 export { simulateFederation } from './federation/simulate-federation';
 export { allPairs, pairsOf, planRound } from './round/plan';
-export { SEARCHES } from './round/searches';
 export { clusterOptionsOf } from './variation/switches';

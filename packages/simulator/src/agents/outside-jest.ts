@@ -23,7 +23,6 @@ export const {
   pairsOf,
   clusterOptionsOf,
   allPairs,
-  SEARCHES,
   resourcesOf,
   provision,
   withFormerFault,

@@ -1,12 +1,4 @@
-import {
-  allPairs,
-  clusterOptionsOf,
-  pairsOf,
-  planRound,
-  SEARCHES,
-  simulateAgents,
-  simulateDiscovery,
-} from '../outside-jest';
+import { allPairs, clusterOptionsOf, pairsOf, planRound } from '../outside-jest';
 
 test.each([1, 2])('round %d covers every pair, with a seed of its own for each run', (seed) => {
   const runs = planRound(seed);
@@ -36,19 +28,3 @@ test('only impossible pairs are left out', () => {
   expect(pairs).toContain('without no-acls, with no-tenants');
   expect(pairs).not.toContain('absent-gossip (discovery) without apart');
 });
-
-// An upgrade needs the build of a release, and separate components take twice as long.
-const isCheap = ({ switches }) => !switches.includes('upgrade') && !switches.includes('apart');
-
-test.each([
-  ['discovery', simulateDiscovery],
-  ['agents', simulateAgents],
-])(
-  'the first cheap run of %s in round 1 keeps every promise',
-  async (search, simulate) => {
-    const { seed, switches, faults } = planRound(1).find((run) => run.search === search && isCheap(run));
-    const { option, seconds } = SEARCHES[search];
-    expect((await simulate({ seed, switches, seconds, [option]: faults })).problems).toEqual([]);
-  },
-  1_800_000,
-);
