@@ -2,6 +2,7 @@
 import type { JournalKind, RequestCategory } from '@tribune/http-api';
 import { ACL_KINDS, TOKEN_USES } from './acl-kinds';
 import { CERTIFICATE_ROOT, SIGNING_AUTHORITY } from './certificate-authority';
+import { CLUSTER_CA } from './cluster-ca';
 import { CLUSTER_ID } from './cluster-id';
 import { ANY_CASE, KEY_RULES } from './config-entry';
 import { FEDERATION_STATE } from './federation-state';
@@ -105,6 +106,7 @@ const OTHER_KINDS: Readonly<Record<string, EntryKind>> = {
 
   [CERTIFICATE_ROOT]: internal('servers', { read: 'public' }),
   [SIGNING_AUTHORITY.kind]: internal('servers'),
+  [CLUSTER_CA.kind]: internal('servers'),
   [PROXY_REJECTION]: internal('clients'),
   [CHOSEN_ADDRESSES]: internal('clients', { write: 'mesh', read: 'service' }),
   [VIRTUAL_ADDRESS]: internal('leader'),

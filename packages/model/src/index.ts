@@ -171,6 +171,7 @@ export {
   INITIAL_MANAGEMENT_SETTING,
   TOKEN_USES,
 } from './acl-kinds';
+export { CLUSTER_CA, CLUSTER_CA_FILE, trustedCertificates, type ClusterCa, type FormerCa } from './cluster-ca';
 export { BATCH_KINDS, CONFIG_ENTRY_KINDS, ENTRY_KINDS, entryKind, type EntryKind } from './entry-kinds';
 export {
   ENFORCED_LEVEL,

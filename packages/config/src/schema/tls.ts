@@ -32,6 +32,7 @@ export const tlsFields = {
   verify_outgoing: retired(optionalBool(), 'tls.defaults.verify_outgoing'),
   verify_server_hostname: retired(optionalBool(), 'tls.internal_rpc.verify_server_hostname'),
   enable_agent_tls_for_checks: bool(false),
+  cluster_ca: bool(false),
   auto_encrypt: group({ allow_tls: bool(false), tls: bool(false), dns_san: texts(), ip_san: texts() }),
   auto_config: group({
     enabled: bool(false),

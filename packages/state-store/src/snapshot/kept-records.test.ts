@@ -176,7 +176,7 @@ describe('locks', () => {
 describe('access', () => {
   const ACL = [...Object.values(model.ACL_KINDS), model.TOKEN_USES];
   const ALWAYS = [
-    ...[model.CERTIFICATE_ROOT, model.SIGNING_AUTHORITY.kind, model.HISTORY_PURGE],
+    ...[model.CERTIFICATE_ROOT, model.SIGNING_AUTHORITY.kind, model.CLUSTER_CA.kind, model.HISTORY_PURGE],
     ...[model.PEERING, model.DELETED_PEERING, model.PEER_MESH, model.PEER_EXPORTS, model.peerInstances('eu', 'web')],
   ];
 

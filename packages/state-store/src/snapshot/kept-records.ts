@@ -9,6 +9,7 @@ import {
   ACL_MODE_SETTING,
   BOOTSTRAP_SETTING,
   CERTIFICATE_ROOT,
+  CLUSTER_CA,
   CLUSTER_ID,
   clusterIdIn,
   DELETED_PEERING,
@@ -40,7 +41,7 @@ const KEPT_SETTINGS: ReadonlySet<string> = new Set([
   WRITE_FREEZE,
 ]);
 const KEPT_KINDS: ReadonlySet<string> = new Set([
-  ...[CERTIFICATE_ROOT, SIGNING_AUTHORITY.kind],
+  ...[CERTIFICATE_ROOT, SIGNING_AUTHORITY.kind, CLUSTER_CA.kind],
   ...[PEERING, DELETED_PEERING, PEER_MESH, PEER_EXPORTS],
   ...[CLUSTER_ID.kind, HISTORY_PURGE],
 ]);

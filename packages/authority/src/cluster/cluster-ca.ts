@@ -1,0 +1,34 @@
+import { createHash, X509Certificate } from 'node:crypto';
+import type { ClusterCa } from '@tribune/model';
+import type { Clock, Random } from '@tribune/platform';
+import { newPrivateKey, selfSign } from '@tribune/platform/x509';
+import { CLOCK_SKEW_MS, newSerialNumber } from '../mesh-certificate';
+
+export interface CaPorts {
+  readonly clock: Pick<Clock, 'wallMs'>;
+  readonly random: Random;
+}
+
+const CA_LIFETIME_MS = 3650 * 86_400_000;
+
+/** Creates the authority of a new cluster. */
+export async function newClusterCa(gossipKey: string, { clock, random }: CaPorts): Promise<ClusterCa> {
+  const privateKey = newPrivateKey();
+  const fromMs = clock.wallMs() - CLOCK_SKEW_MS;
+  const content = {
+    // TLS libraries find an issuer by its name, so no two authorities may share one.
+    commonName: `Tribune cluster CA ${Buffer.from(random.bytes(8)).toString('hex')}`,
+    isAuthority: true,
+    serialNumber: newSerialNumber(random),
+    notBefore: new Date(fromMs),
+    notAfter: new Date(fromMs + CA_LIFETIME_MS),
+  };
+  const certificate = await selfSign(content, privateKey);
+  return { id: random.uuid(), version: 1, certificate, privateKey, former: [], gossipKey };
+}
+
+/** The SHA-256 of a certificate's public key, in hexadecimal. An authority and its cross-signature have the same. */
+export const pinOf = (certificate: string | Buffer): string =>
+  createHash('sha256')
+    .update(new X509Certificate(certificate).publicKey.export({ type: 'spki', format: 'der' }))
+    .digest('hex');
