@@ -1,4 +1,3 @@
-import { createPublicKey, type KeyObject } from 'node:crypto';
 import { formatTime, quoteGo } from '@tribune/http-api';
 import { messageOf, TransportSecurity, type Clock, type Logger, type Random, type Security } from '@tribune/platform';
 import type { CertificateContent } from '@tribune/platform/x509';
@@ -38,6 +37,7 @@ import { CLOCK_SKEW_MS, LOOPBACK_NAMES, meshCertificate, newSerialNumber } from 
 import { remoteProvider, type RootNames } from './remote-authority';
 import { requestedIdentity, type RequestedIdentity } from './requested-identity';
 import { coversServerName } from './server-name';
+import { keyIn } from './public-key';
 import { signingAuthority } from './signing-authority';
 import { SigningLimits } from './signing-limits';
 import { storedConfiguration } from './stored-configuration';
@@ -231,13 +231,5 @@ export class CertificateSigner {
         ? gatewayIdentity(domain, datacenter, partitionOfName(service))
         : serviceIdentity(domain, datacenter, service);
     return { uri, dnsNames, ipAddresses: [] };
-  }
-}
-
-function keyIn(publicKey: string): KeyObject {
-  try {
-    return createPublicKey(publicKey);
-  } catch {
-    throw invalidArgument('public_key', 'must be a public key in PEM');
   }
 }

@@ -1,4 +1,4 @@
-import { unscoped } from '@tribune/tenancy';
+import { unscoped, type StoredName } from '@tribune/tenancy';
 
 /** The entry with the {@link ClusterCa}. Only servers hold it. */
 export const CLUSTER_CA = { kind: 'cluster-ca', name: unscoped('active') } as const;
@@ -39,3 +39,12 @@ export const trustedCertificates = ({ certificate, former }: ClusterCa): readonl
   certificate,
   ...former.map((one) => one.certificate),
 ];
+
+interface WithEntries {
+  readonly entries: { get(kind: string, name: StoredName): { readonly value: string } | undefined };
+}
+
+export function clusterCaIn({ entries }: WithEntries): ClusterCa | undefined {
+  const row = entries.get(CLUSTER_CA.kind, CLUSTER_CA.name);
+  return row && (JSON.parse(row.value) as ClusterCa);
+}

@@ -12,7 +12,7 @@
  *   7  removals that end when their instance recovers; commands above 1.5 MiB, for large values
  *   8  removals that keep what operators have set
  *   9  the ACL mode of the cluster; restores that keep access and locks; the freeze of writes; the times of changed and deleted keys;
- *      the last forced rotation in the CA's roots
+ *      the last forced rotation in the CA's roots; the cluster's own CA for agents
  *
  * A release that stores something new adds a line here, and writes it only once the cluster has that level.
  */
@@ -33,6 +33,8 @@ export const KEPT_OVERRIDES_LEVEL = 8;
 export const KEPT_ACCESS_LEVEL = 9;
 /** Below this level, keys and tombstones have no times. */
 export const CHANGE_TIMES_LEVEL = 9;
+/** Below this level, the cluster's CA is only in the servers' files. */
+export const CLUSTER_CA_LEVEL = 9;
 
 /** The setting that holds the cluster level. */
 export const LEVEL_SETTING = 'cluster-level';

@@ -171,7 +171,14 @@ export {
   INITIAL_MANAGEMENT_SETTING,
   TOKEN_USES,
 } from './acl-kinds';
-export { CLUSTER_CA, CLUSTER_CA_FILE, trustedCertificates, type ClusterCa, type FormerCa } from './cluster-ca';
+export {
+  CLUSTER_CA,
+  CLUSTER_CA_FILE,
+  clusterCaIn,
+  trustedCertificates,
+  type ClusterCa,
+  type FormerCa,
+} from './cluster-ca';
 export { BATCH_KINDS, CONFIG_ENTRY_KINDS, ENTRY_KINDS, entryKind, type EntryKind } from './entry-kinds';
 export {
   ENFORCED_LEVEL,
@@ -181,6 +188,7 @@ export {
   RECOVERY_LEVEL,
   LEVEL_MARKS,
   CHANGE_TIMES_LEVEL,
+  CLUSTER_CA_LEVEL,
   LEVEL_SETTING,
   LEVEL_TAGS,
   levelOf,

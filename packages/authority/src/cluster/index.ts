@@ -1,3 +1,4 @@
 /** The authority of the agents' certificates in a cluster with `cluster_ca`. */
+export { signAgent, type AgentNames } from './agent-certificate';
 export { readClusterCa, writeClusterCa, writeTrustedCertificates } from './ca-files';
-export { newClusterCa, pinOf } from './cluster-ca';
+export { newClusterCa, nextVersion, pinOf } from './cluster-ca';

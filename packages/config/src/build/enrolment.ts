@@ -52,7 +52,7 @@ function checkAutoConfig(given: DecodedAgent, internalRpc: TlsSettings, report: 
   if (auto.authorization.enabled) {
     const key = 'auto_config.authorization.enabled';
     if (!server) report(key, `${key} cannot be set to true for client agents`);
-    if (internalRpc.certFile === '')
+    if (internalRpc.certFile === '' && !given.cluster_ca)
       report(key, `${key} cannot be set without providing a TLS certificate for the server`);
   }
   if (!auto.enabled) return;

@@ -11,6 +11,7 @@ import type { AgentConfig } from '../agent-config';
 import { canServePeers } from '../plan/layout';
 import type { DecodedAgent } from '../schema/agent-fields';
 import type { Report } from './addresses';
+import { clusterCaWarnings, withClusterCa } from './cluster-ca';
 
 type Stanza = DecodedAgent['tls'];
 type Protocol = Stanza['defaults'];
@@ -45,7 +46,7 @@ export function buildTls(given: DecodedAgent, report: Report): AgentConfig['tls'
   const verifyServerHostname = rpc.verify_server_hostname ?? defaults.verify_server_hostname ?? false;
   const internalRpc = settingsOf('internal_rpc', rpc);
   const takesIssued = given.auto_encrypt.tls || given.auto_config.enabled;
-  return {
+  const tls = {
     internalRpc: {
       ...internalRpc,
       takesIssued,
@@ -62,6 +63,7 @@ export function buildTls(given: DecodedAgent, report: Report): AgentConfig['tls'
       takesIssued: (takesIssued && grpc.use_auto_cert === true) || issuesOwn(given, settingsOf('grpc', grpc)),
     },
   };
+  return given.cluster_ca ? withClusterCa(given, tls, report) : tls;
 }
 
 /** A server gets a certificate for gRPC from its own authority. */
@@ -76,6 +78,7 @@ export function tlsWarnings(given: DecodedAgent): readonly string[] {
     ...(newer ? [`'tls_min_version' value '${version}' is deprecated, please specify '${newer}' instead`] : []),
     ...(curvesIn(given).some((name) => isEcdhCurve(name) && !hasEcdhCurve(name)) ? [POST_QUANTUM] : []),
     ...(preferred === null ? [] : ["The 'tls_prefer_server_cipher_suites' field is deprecated and will be ignored."]),
+    ...clusterCaWarnings(given),
   ];
 }
 

@@ -40,7 +40,10 @@ export class AgentSecurity {
   readonly peering: TransportSecurity | undefined;
   /** The last certificate that servers have issued. */
   issued: IssuedCertificate | undefined;
-  private readonly followers = new Set<(issued: IssuedCertificate) => void>();
+  /** The certificate for peered clusters, where it differs from that for agents. */
+  issuedForPeers: IssuedCertificate | undefined;
+  private readonly followers = new Set<() => void>();
+  private readonly hasClusterCa: boolean;
   private readonly hasServerCertificate: boolean;
   private warnings: Settings['telemetry']['expiryWarnings'];
   private failure: (HandshakeFailure & { readonly atMs: number }) | undefined;
@@ -60,7 +63,9 @@ export class AgentSecurity {
     this.https = https.length > 0 ? securityOf('https', tls) : 'plain';
     this.grpc = grpcTls.length > 0 ? securityOf('grpc', tls) : 'plain';
     const isPeer = mode === 'server' && certificateAuthority !== undefined && this.grpc !== 'plain';
-    if (isPeer) this.peering = tls.grpc.takesIssued ? (this.grpc as TransportSecurity) : issuedOnly();
+    this.hasClusterCa = tls.internalRpc.followsIssuer === true;
+    if (isPeer)
+      this.peering = tls.grpc.takesIssued && !this.hasClusterCa ? (this.grpc as TransportSecurity) : issuedOnly();
     for (const one of this.all()) one.followFailures((failure) => this.noteFailure(one.protocol, failure));
     this.warnings = telemetry.expiryWarnings;
     this.hasServerCertificate = hasServerCertificate({ mode, pieces });
@@ -91,7 +96,7 @@ export class AgentSecurity {
       for (const apply of changes) apply();
       for (const name of names) this.warnOfRestart(name, tls[name]);
       // A listener that now has `use_auto_cert` must not wait for the next renewal.
-      for (const one of this.all()) if (this.issued && one.settings.takesIssued) one.useIssued(this.issued);
+      if (this.issued) for (const one of this.takers()) one.useIssued(this.issued);
       this.failure = undefined;
       this.warnings = telemetry.expiryWarnings;
       this.warnOfExpiry();
@@ -135,12 +140,20 @@ export class AgentSecurity {
   useIssued(issued: IssuedCertificate): void {
     this.failure = undefined;
     this.issued = issued;
-    for (const security of this.all()) if (security.settings.takesIssued) security.useIssued(issued);
-    for (const tell of this.followers) tell(issued);
+    for (const security of this.takers()) security.useIssued(issued);
+    for (const tell of this.followers) tell();
   }
 
-  /** Calls the listener with each certificate that servers issue. */
-  followIssued(listener: (issued: IssuedCertificate) => void): void {
+  /** Takes a server's certificate from the mesh's CA. In a cluster with a CA of its own, only peered clusters get to see it. */
+  useForPeers(issued: IssuedCertificate): void {
+    if (!this.hasClusterCa) return this.useIssued(issued);
+    this.issuedForPeers = issued;
+    this.peering?.useIssued(issued);
+    for (const tell of this.followers) tell();
+  }
+
+  /** Calls the listener after each certificate that servers issue. */
+  followIssued(listener: () => void): void {
     this.followers.add(listener);
   }
 
@@ -152,6 +165,10 @@ export class AgentSecurity {
   /** Closes the connections of clients whose certificates would now be refused. */
   closeUntrusted(): void {
     for (const security of this.all()) security.connections.closeUntrusted();
+  }
+
+  private takers(): readonly TransportSecurity[] {
+    return this.all().filter((one) => one.settings.takesIssued && !(this.hasClusterCa && one === this.peering));
   }
 
   private all(): readonly TransportSecurity[] {

@@ -6,6 +6,7 @@ import type { Security } from '@tribune/platform';
 import { permissionDenied, type CertificateRequest, type EnrolmentCertificate } from '@tribune/protocol';
 import { partitionOf, type View } from '@tribune/state-store';
 import { DEFAULT_NAME, inPartition } from '@tribune/tenancy';
+import type { HeldCa } from './held-ca';
 import { rootsOf } from './trust-issued';
 
 export interface IssuerCollaborators {
@@ -16,12 +17,14 @@ export interface IssuerCollaborators {
   /** Of the server RPC port. */
   readonly security: Security;
   readonly authority: Pick<ServerAuthority, 'signAgent'>;
+  /** It takes the place of the mesh's authority in a cluster with `cluster_ca`. */
+  readonly clusterCa?: Pick<HeldCa, 'signClient'> | undefined;
 }
 
 /** Names and addresses in one certificate. */
 const NAMES_MAX = 100;
 
-/** A server's part of `auto_encrypt`: issues certificates with the authority of the service mesh. */
+/** A server's part of `auto_encrypt`: issues certificates with the cluster's CA, or else with the authority of the service mesh. */
 export class CertificateIssuer {
   constructor(
     private readonly config: Pick<AgentConfig, 'autoEncrypt' | 'datacenter' | 'tls'>,
@@ -47,8 +50,10 @@ export class CertificateIssuer {
 
   /** For an agent that is identified already. */
   async issue(request: CertificateRequest): Promise<EnrolmentCertificate> {
-    const { authority, view, security } = this.collaborators;
+    const { authority, view, security, clusterCa } = this.collaborators;
     this.check(request);
+    if (clusterCa) return clusterCa.signClient(request);
+    this.checkNames(request);
     return {
       certificate: await authority.signAgent(request),
       roots: rootsOf(view),
@@ -57,7 +62,7 @@ export class CertificateIssuer {
     };
   }
 
-  private check({ datacenter, node, partition, dnsNames, ipAddresses }: CertificateRequest): void {
+  private check({ datacenter, node, partition }: CertificateRequest): void {
     if (partition && !partitionOf(this.collaborators.view.tables, partition))
       throw new Error(`Partition ${JSON.stringify(partition)} does not exist`);
     const own = this.config.datacenter;
@@ -67,6 +72,9 @@ export class CertificateIssuer {
       );
     const problem = nameProblem(node);
     if (problem !== undefined) throw new Error(`the node name must be ${problem}`);
+  }
+
+  private checkNames({ dnsNames, ipAddresses }: CertificateRequest): void {
     if (dnsNames.length + ipAddresses.length > NAMES_MAX) throw new Error(`more than ${NAMES_MAX} names and addresses`);
     // Other agents would take it for a server.
     const { serverName } = this.config.tls.internalRpc;

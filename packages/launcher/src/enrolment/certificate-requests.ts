@@ -113,7 +113,7 @@ export class CertificateRequests {
     const { tls } = this.options;
     const verifyServerHostname = tls.verifyServerHostname || previous?.verifyServerHostname === true;
     const settings = { ...tls, certFile: '', keyFile: '', verifyIncoming: false, verifyServerHostname };
-    const security = new TransportSecurity('internal_rpc', { ...settings, takesIssued: true });
+    const security = new TransportSecurity('internal_rpc', { ...settings, takesIssued: true, followsIssuer: false });
     if (previous) security.trust(serverAuthoritiesOf(previous));
     return security;
   }

@@ -9,6 +9,7 @@ import { introToken, keepReceived } from './auto-config';
 import { CertificateRenewal } from './certificate-renewal';
 import { CertificateRequests, type RequestCollaborators } from './certificate-requests';
 import { KeptCertificate } from './kept-certificate';
+import { TrustedFile } from './trusted-file';
 
 export interface IssuedCertificateCollaborators extends RequestCollaborators {
   readonly membership: Pick<MembershipApi, 'members'>;
@@ -52,7 +53,10 @@ export function issuedCertificate(
   // The file of `auto_config` has its certificate.
   const isKept = dataPath !== '' && !config.autoConfig.isEnabled;
   const file = isKept ? new KeptCertificate(dataPath, options, collaborators.logger) : undefined;
-  const kept = file?.read();
+  const trusted = config.keys.cluster_ca ? new TrustedFile(dataPath, collaborators.logger) : undefined;
+  const last = file?.read();
+  // After a forced rotation, the operator replaces the trusted certificates, and the former ones must not return.
+  const kept = last && (trusted?.has(last.authorities) ?? true) ? last : undefined;
   return new CertificateRenewal(first ?? kept, {
     ...collaborators,
     // Each start gets a new certificate, but does not wait for it.
@@ -62,6 +66,7 @@ export function issuedCertificate(
         issued,
         answer: { settings },
       } = await requests.ask(servers, signal, call, previous);
+      trusted?.write(issued.authorities);
       file?.write(issued);
       if (settings === undefined) return issued;
       keep(config, { settings, issued }, collaborators.logger);

@@ -9,7 +9,7 @@ export const issuesCertificates = ({ autoEncrypt, autoConfig }: AgentConfig): bo
 
 /** Agents with certificates of the service mesh can connect as soon as its authority exists, and lose their connections with its root. */
 export function trustIssued(config: AgentConfig, view: View, security: AgentSecurity): () => void {
-  if (!issuesCertificates(config)) return () => undefined;
+  if (!issuesCertificates(config) || config.keys.cluster_ca) return () => undefined;
   let known: readonly CertificateRoot[] = [];
   const update = (): void => {
     const roots = storedRoots(view);

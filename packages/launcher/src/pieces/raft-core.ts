@@ -8,6 +8,7 @@ import { TokenUseReport } from '@tribune/replica';
 import type { Startable } from '@tribune/platform';
 import { addRelay, PROXY_SERVICES, vouchedSender, type GrpcServer, type MembershipApi } from '@tribune/protocol';
 import type { CompositionInput, DataPlane } from '../composition/composition';
+import type * as ClusterCaModule from './cluster-ca';
 import { consulAgents, type ConsulAgents } from './consul-agents';
 import { consulPredecessor, continuesConsul, followsConsul } from '../host/consul-predecessor';
 import type { GatewayFederationPart } from './gateway-federation';
@@ -38,7 +39,7 @@ export function raftCorePiece(input: CompositionInput, { gossip, federation, cat
   const { membership } = gossip;
   const enrolment = enrolmentOf(config, () => ({
     ...{ ...ports, security: security.internalRpc },
-    ...{ view: server.view, access: server.access, authority: server.authority },
+    ...{ view: server.view, access: server.access, authority: server.authority, clusterCa: clusterCa?.held },
     ...{ state: server.state, membership },
     whenCurrent: (token) => server.whenCurrent(token),
     isTenancyOff: () => server.isTenancyOff,
@@ -64,6 +65,9 @@ export function raftCorePiece(input: CompositionInput, { gossip, federation, cat
     ...(continuesConsul(config) && { predecessor: predecessorOf(input, (one) => (follower = one)) }),
     onFatal,
   });
+  const clusterCa = config.keys.cluster_ca
+    ? (require('./cluster-ca') as typeof ClusterCaModule).clusterCaPart(input, server)
+    : undefined;
   const { state, journal, authority, view, access } = server;
   const data = { state, journal, authority, view, access };
   const xds: Xds = new OwnXds(input, {
@@ -95,16 +99,18 @@ export function raftCorePiece(input: CompositionInput, { gossip, federation, cat
   const certificate = new InlineComponent('server-certificate', () =>
     serverCertificate(config, {
       ...{ ...ports, logger: ports.logger.child('tls'), view, authority },
-      use: (issued) => security.useIssued(issued),
+      use: (issued) => security.useForPeers(issued),
     }),
   );
   return {
     components: [
+      ...(clusterCa ? [clusterCa.certificate] : []),
       new InlineComponent(
         'raft-core',
         () => running(input, server, gossip),
         () => server.readiness(),
       ),
+      ...(clusterCa ? [clusterCa.keeper] : []),
       ...(security.peering ? [certificate] : []),
       ...xds.components,
     ],

@@ -56,6 +56,7 @@ export class OwnXds {
       view: data.view,
       inForce: () => this.inForce,
     });
+    if (input.config.keys.cluster_ca) security.followIssued(() => this.workers.reloadCertificates());
     this.large = this.workers.servers[0]!;
     this.small = this.inAgent(new SmallMesh(input, { state, secret, data, hasCaughtUp: canCheckTokens }));
     this.components = [this.small.server, ...this.workers.servers].map(({ component }) => component);

@@ -1,6 +1,7 @@
 import type { AgentConfig } from '@tribune/config';
 import { defaultIntentionOf } from '@tribune/model';
 import { dnsOptionsOf } from '../options/dns-options';
+import { internalRpcFiles } from '../options/server-key-pair';
 
 type Flags = Readonly<Record<string, string | number | boolean>>;
 const argumentsOf = (flags: Flags): string[] => Object.entries(flags).map(([name, value]) => `--${name}=${value}`);
@@ -27,8 +28,9 @@ export function xdsArguments(config: AgentConfig, state: string, sockets: Record
 export const xdsSettings = (config: AgentConfig): string => JSON.stringify([tlsArguments(config), config.dnsRecursors]);
 
 /** On a server, for its RPC port. The services of one agent talk on loopback, in plain text. */
-function tlsArguments({ mode, tls: { internalRpc: tls } }: AgentConfig): Flags {
-  if (mode !== 'server') return {};
+function tlsArguments(config: AgentConfig): Flags {
+  if (config.mode !== 'server') return {};
+  const tls = internalRpcFiles(config);
   return {
     'tls-ca-file': tls.caFile,
     'tls-ca-path': tls.caPath,

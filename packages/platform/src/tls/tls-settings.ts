@@ -25,6 +25,8 @@ export interface TlsSettings {
   readonly handshakeTimeoutMs: number;
   /** A certificate that the servers issue (`auto_encrypt`, `auto_config`) is used when there is no other. */
   readonly takesIssued: boolean;
+  /** `caFile` is the agent's copy of the cluster's CA, so the authorities of an issued certificate replace it. @default false */
+  readonly followsIssuer?: boolean;
 }
 
 /** Whether a protocol uses TLS at all. What is demanded without the files for it must fail, and not become plain text. */

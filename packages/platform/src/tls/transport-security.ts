@@ -126,7 +126,7 @@ export class TransportSecurity {
     const { files, issued } = this;
     return (this.held ??= [
       ...firstToExpire('cert_file', files.keyPair ? [files.keyPair.certificate] : []),
-      ...firstToExpire('ca_file', files.authorities),
+      ...firstToExpire('ca_file', this.ownAuthorities),
       ...firstToExpire('issued', issued ? [issued.certificate] : []),
     ]);
   }
@@ -194,17 +194,19 @@ export class TransportSecurity {
 
   /** Whom this side trusts. PEM. */
   get authorities(): readonly string[] {
+    if (this.current.followsIssuer) return this.ownAuthorities;
     return [...this.files.authorities, ...(this.issued?.authorities ?? []), ...this.trusted];
   }
 
   /** Who can vouch for a server. At a client agent, the mesh's roots cannot, because it learns only from a server that one has leaked. PEM. */
   get serverAuthorities(): readonly string[] {
+    if (this.current.followsIssuer) return this.ownAuthorities;
     return [...this.files.authorities, ...(this.issued ? serverAuthoritiesOf(this.issued) : this.trusted)];
   }
 
   /** From `ca_file` or `ca_path`. PEM. */
   get ownAuthorities(): readonly string[] {
-    return this.files.authorities;
+    return this.current.followsIssuer && this.issued ? this.issued.authorities : this.files.authorities;
   }
 
   /** The certificate with which this side connects to others. */
@@ -213,8 +215,8 @@ export class TransportSecurity {
   }
 
   /**
-   * Whether the client of a connection has a server's certificate, of this datacenter or of any. An issued certificate is none, whatever names it
-   * has: only the authorities of the files count.
+   * Whether the client of a connection has a server's certificate, of this datacenter or of any. One from the mesh's CA is none, whatever names
+   * it has: only the authorities of the files count.
    */
   isServer(socket: TLSSocket, datacenters: 'own' | 'any' = 'own'): boolean {
     const { serverName } = this.current;
@@ -222,7 +224,7 @@ export class TransportSecurity {
     const chain = chainOf(socket);
     const [leaf] = chain;
     if (!leaf || !(datacenters === 'own' ? hasName(leaf, serverName) : hasNameLike(leaf, serverName))) return false;
-    return isAnchored(chain, parseAuthorities(this.files.authorities));
+    return isAnchored(chain, parseAuthorities(this.ownAuthorities));
   }
 
   private get servedKeyPair(): KeyPair | undefined {

@@ -289,10 +289,12 @@ export class AttachedNode extends LocalNode {
       this.prepared = { ...(await agent.prepareReload()), id: preparedId };
   }
 
-  private use({ setTokens, configuredTokens, certificate }: NodeState): void {
+  private use({ setTokens, configuredTokens, certificate, peeringCertificate }: NodeState): void {
     const { tokens, security } = this.agent;
     tokens.useOwners(setTokens, configuredTokens);
     if (certificate && !isDeepStrictEqual(certificate, security.issued)) security.useIssued(certificate);
+    if (peeringCertificate && !isDeepStrictEqual(peeringCertificate, security.issuedForPeers))
+      security.useForPeers(peeringCertificate);
   }
 
   private outdatedSetting(): string | undefined {

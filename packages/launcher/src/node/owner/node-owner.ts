@@ -1,6 +1,6 @@
 import { isRepeated, PIECES, type PieceName } from '@tribune/config';
 import { serverOf } from '@tribune/model';
-import { Changes, holdsWithin, every, splitHostPort, type Timer } from '@tribune/platform';
+import { Changes, holdsWithin, every, splitHostPort, type Timer, type IssuedCertificate } from '@tribune/platform';
 import type { AgentTokenName, ComponentHello, ComponentStatus } from '@tribune/protocol';
 import { REPORT_INTERVAL_MS, serveAttachments, serveNodeStatus } from '@tribune/protocol/node';
 import { InlineComponent } from '../../components/component';
@@ -173,9 +173,10 @@ export class NodeOwner extends LocalNode {
     const { config, identity, tokens, security } = this.agent;
     const { kinds } = program.hello;
     const { serf_lan = '', serf_wan = '' } = this.statuses.find(({ kind }) => kind === 'gossip')?.addresses ?? {};
-    // That of a server is for its public gRPC port, and that of a client agent for every connection to the servers.
+    // That of a server is only for its public gRPC port, unless it comes from the cluster's CA.
     const { server } = this.agent.composition();
-    const needsCertificate = config.mode === 'server' ? kinds.includes('catalog-api') : kinds.join() !== 'gossip';
+    const hasApi = kinds.includes('catalog-api');
+    const needsCertificate = config.mode === 'server' && !config.keys.cluster_ca ? hasApi : kinds.join() !== 'gossip';
     return {
       nodeId: identity.nodeId,
       nodeName: config.nodeName,
@@ -185,7 +186,8 @@ export class NodeOwner extends LocalNode {
       preparedId: this.preparedId,
       setTokens: tokensFor(kinds, tokens.setSecrets),
       configuredTokens: tokensFor(kinds, tokens.configuredSecrets),
-      certificate: needsCertificate && security.issued ? { serverAuthorities: [], ...security.issued } : null,
+      certificate: needsCertificate ? sent(security.issued) : null,
+      peeringCertificate: hasApi ? sent(security.issuedForPeers) : null,
       tags: kinds.includes('gossip') ? this.announcement.tags : {},
       components: this.statuses,
       fallbackApis: this.fallbackApis,
@@ -275,3 +277,6 @@ function problemsOf(
     ...late.map((program) => named(program, `the reload has not ended within ${APPLY_MS / 1000} s`)),
   ];
 }
+
+const sent = (issued: IssuedCertificate | undefined): UnnumberedState['certificate'] =>
+  issued ? { serverAuthorities: [], ...issued } : null;

@@ -1,0 +1,33 @@
+import type { ClusterCa } from '@tribune/model';
+import { issue, type CertificateContent } from '@tribune/platform/x509';
+import { LOOPBACK_NAMES, newSerialNumber } from '../mesh-certificate';
+import { keyIn } from '../public-key';
+import { BACKDATED_MS, type CaPorts } from './cluster-ca';
+
+export const CERTIFICATE_LIFETIME_MS = 72 * 3_600_000;
+
+export type AgentNames = Pick<CertificateContent, 'commonName' | 'dnsNames' | 'ipAddresses' | 'uris'>;
+
+/** Returns a certificate for these names and for loopback, followed by its chain. PEM. */
+export async function signAgent(
+  ca: ClusterCa,
+  publicKey: string,
+  { dnsNames = [], ipAddresses = [], ...names }: AgentNames,
+  { clock, random }: CaPorts,
+): Promise<string> {
+  const nowMs = clock.wallMs();
+  const content: CertificateContent = {
+    ...names,
+    dnsNames: [...new Set([...dnsNames, ...LOOPBACK_NAMES.dnsNames])],
+    ipAddresses: [...new Set([...ipAddresses, ...LOOPBACK_NAMES.ipAddresses])],
+    serialNumber: newSerialNumber(random),
+    notBefore: new Date(nowMs - BACKDATED_MS),
+    notAfter: new Date(nowMs + CERTIFICATE_LIFETIME_MS),
+    usages: ['clientAuth', 'serverAuth'],
+  };
+  return (await issue(content, keyIn(publicKey), ca)) + chainOf(ca);
+}
+
+/** It leads through every trusted authority and ends with the oldest, so that a stranger finds the key of any pin in it. */
+const chainOf = ({ certificate, former }: ClusterCa): string =>
+  former.map(({ crossSignature }) => crossSignature).join('') + (former.at(-1)?.certificate ?? certificate);
