@@ -269,6 +269,9 @@ importers:
       '@tribune/acl':
         specifier: workspace:*
         version: link:../acl
+      '@tribune/authority':
+        specifier: workspace:*
+        version: link:../authority
       '@tribune/client-limits':
         specifier: workspace:*
         version: link:../client-limits

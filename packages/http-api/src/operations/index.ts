@@ -2,6 +2,7 @@ import { acl } from './acl';
 import { agent } from './agent';
 import { apply } from './apply';
 import { catalog } from './catalog';
+import { clusterCa } from './cluster-ca';
 import { config } from './config';
 import { connect } from './connect';
 import { coordinate } from './coordinate';
@@ -39,6 +40,7 @@ export const httpApi = {
   ...agent,
   ...apply,
   ...catalog,
+  ...clusterCa,
   ...config,
   ...connect,
   ...coordinate,

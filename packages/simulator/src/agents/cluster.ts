@@ -1,5 +1,6 @@
 import type * as Http from 'node:http';
 import { dirname, join } from 'node:path';
+import type { ClusterCa } from '@tribune/model';
 import type * as X509 from '@tribune/platform/x509';
 import {
   agentAuthority,
@@ -17,6 +18,7 @@ import { Timeline } from '../machine/timeline';
 import { SimAgent } from './agent';
 import { Rollout, type Builds } from './rollout';
 import { Clients } from './clients';
+import { clusterCaSettingsOf, installCa, newCaIn } from './cluster-ca';
 import { Deployment, type Agent } from './deployment';
 import { DividedAgent } from './divided-agent';
 import { provision } from './provision';
@@ -30,6 +32,8 @@ export interface ClusterOptions extends ClusterRequest {
   readonly builds?: Builds | undefined;
   /** Some applications read slowly, and all sockets have small buffers. @default false */
   readonly hasSlowReaders?: boolean;
+  /** The agents' certificates come from a CA of the cluster, which separate programs cannot use. @default false */
+  readonly hasClusterCa?: boolean;
   /** Further members of every agent's `acl`. */
   readonly acl?: Readonly<Record<string, string>>;
   /** Further configuration of the servers. */
@@ -82,7 +86,7 @@ export class Cluster extends Deployment<SimAgent> {
     private readonly options: ClusterOptions,
     private readonly site?: Site,
   ) {
-    const description = describeCluster(options);
+    const description = describeCluster(options.hasClusterCa ? { ...options, layout: 'combined' } : options);
     const { seed, servers, clientAgents, hasAcls, hasTenants, layout, sizes, settings } = description;
     super(timeline, hasAcls, `dc${site?.number ?? 1}`, hasTenants);
     this.description = description;
@@ -110,6 +114,10 @@ export class Cluster extends Deployment<SimAgent> {
     for (const agent of this.agents) agent.start();
     if (this.hasAcls) return provision(this);
     for (const agent of this.agents) await this.insist({ path: '/catalog/nodes', token: '' }, agent);
+  }
+
+  async install(ca: ClusterCa): Promise<void> {
+    for (const agent of this.agents) await installCa(agent, ca);
   }
 
   /** Changes the files of all agents, also of those that are added later. */
@@ -198,6 +206,7 @@ export class Cluster extends Deployment<SimAgent> {
   }
 
   private async distributeCertificates(): Promise<void> {
+    if (this.options.hasClusterCa) return this.install(await newCaIn(this.applications));
     const x509 = this.applications.require<typeof X509>(require.resolve('@tribune/platform/x509'));
     const issue = await agentAuthority(x509, TLS_DIRECTORY, this.wallMs);
     this.issueFiles = () => issue(this.datacenter);
@@ -229,9 +238,10 @@ export class Cluster extends Deployment<SimAgent> {
   private settingsOf(places: readonly AgentPlace[], place: number): object {
     const { isServer } = places[place]!;
     const production: { readonly acl?: object } = settingsOf(places, place);
+    const tls = this.options.hasClusterCa ? clusterCaSettingsOf(isServer) : tlsSettingsOf(isServer, TLS_DIRECTORY);
     return {
       ...production,
-      ...(this.description.hasTls && tlsSettingsOf(isServer, TLS_DIRECTORY)),
+      ...(this.description.hasTls && tls),
       acl: this.hasAcls ? { ...production.acl, ...this.options.acl } : {},
       ...(isServer && { ...this.rollout.serverSettings, ...this.options.serverSettings }),
       ...this.commonSettings,

@@ -2,6 +2,7 @@ export { withCluster, type Cluster, type ClusterOptions } from './cluster';
 export { DATA_DIR, NAMESPACE, TOKENS } from './settings';
 export { simulateAgents, type AgentsResult, type AgentsRun } from './simulate-agents';
 export { simulateDiscovery } from './discovery/simulate-discovery';
+export { ClusterCaYears } from './years/cluster-ca-years';
 export { simulateYears } from './years/simulate-years';
 export { Envoy } from './discovery/readers/envoy';
 export { runDrill } from './drills';

@@ -18,6 +18,7 @@ export const {
   simulateDiscovery,
   simulateFederation,
   simulateYears,
+  ClusterCaYears,
   runDrill,
   planRound,
   pairsOf,

@@ -244,6 +244,8 @@ const operator: Samples = {
   'DELETE /v1/partition/{name}': { given: ['partition'], shownBy: 'partition/$' },
   'PUT /v1/operator/tenancy': { body: ({ naming }) => ({ Enabled: naming.partition !== undefined }) },
   'PUT /v1/operator/write-freeze': { body: constant({ Enabled: false }) },
+  'PUT /v1/operator/cluster-ca/rotate': { status: 409 },
+  'PUT /v1/operator/cluster-ca/retire': { status: 409 },
   'PUT /v1/operator/feature/{name}': { parts: { name: 'localized-dns' }, body: constant({ Enabled: false }) },
   'PUT /v1/operator/autopilot/configuration': { query: 'cas=1', body: constant({}) },
   'POST /v1/operator/keyring': { body: gossipKey },

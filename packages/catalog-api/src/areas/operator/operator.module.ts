@@ -1,4 +1,5 @@
 import type { ModuleMetadata } from '@nestjs/common';
+import { ClusterCaController } from './cluster-ca.controller';
 import { ComponentsController } from './components.controller';
 import { FeatureGates } from './feature-gates';
 import { FeaturesController } from './features.controller';
@@ -18,6 +19,7 @@ import { WriteFreezeController } from './write-freeze.controller';
 export const operatorArea: ModuleMetadata = {
   controllers: [
     OperatorController,
+    ClusterCaController,
     ComponentsController,
     FeaturesController,
     KeyringController,

@@ -1,7 +1,7 @@
 import { ACL_KINDS, tokenEntry } from '@tribune/acl';
 import { readEntry, textOf, type ReadEntry } from '@tribune/config-entry';
 import { seededRandom } from '@tribune/platform';
-import { ANY_CASE, NAMESPACE, TENANCY } from '@tribune/model';
+import { ANY_CASE, CLUSTER_CA, NAMESPACE, TENANCY } from '@tribune/model';
 import { encodeCommand, StateMachine, type Command } from '@tribune/state-store';
 import { tenant } from '@tribune/tenancy';
 import { ChangedEntries } from './changed-entries';
@@ -169,4 +169,17 @@ test('entries that name namespaces are copied, and those of other partitions are
   });
   correct(primary, secondary, following(primary, secondary));
   expect(secondary.tables.entries.ofKind('service-intentions').map(({ name }) => name)).toEqual([names[1], names[0]]);
+});
+
+test.each([
+  [{ id: 'a', version: 2 }, { id: 'a', version: 1 }, 'write'],
+  [{ id: 'a', version: 1 }, { id: 'a', version: 2 }, 'none'],
+  [{ id: 'b', version: 2 }, { id: 'a', version: 1 }, 'none'],
+  [{ id: 'a', version: 2 }, undefined, 'none'],
+  [undefined, { id: 'a', version: 1 }, 'none'],
+])("with the cluster's CA %j in the primary and %j here, the correction is %s", (source, present, kind) => {
+  const [primary, secondary] = [new Datacenter(), new Datacenter()];
+  if (source) primary.put(CLUSTER_CA.kind, CLUSTER_CA.name, source);
+  if (present) secondary.put(CLUSTER_CA.kind, CLUSTER_CA.name, present);
+  expect(correctionOf(CLUSTER_CA, primary.tables, secondary.tables, ALL).kind).toBe(kind);
 });

@@ -2,7 +2,15 @@ import { ACL_KINDS, ANONYMOUS_SECRET, secretName } from '@tribune/acl';
 import { decodeEntry, KIND_NAMES, kindNamed } from '@tribune/config-entry';
 import { activeRoot } from '@tribune/mesh';
 import { messageOf } from '@tribune/platform';
-import { CERTIFICATE_ROOT, FEDERATION_STATE, NAMESPACE, TENANCY, type CertificateRoot } from '@tribune/model';
+import {
+  CERTIFICATE_ROOT,
+  CLUSTER_CA,
+  clusterCaIn,
+  FEDERATION_STATE,
+  NAMESPACE,
+  TENANCY,
+  type CertificateRoot,
+} from '@tribune/model';
 import type { Command, EntryRow, ReadTables } from '@tribune/state-store';
 import { tenantOf } from '@tribune/tenancy';
 import type { EntryName } from './changed-entries';
@@ -35,6 +43,7 @@ export const replicatedKinds = (hasAccessControl: boolean): readonly string[] =>
   ...(hasAccessControl ? ACL : []),
   ...REPLICATED_CONFIG,
   CERTIFICATE_ROOT,
+  CLUSTER_CA.kind,
   FEDERATION_STATE,
 ];
 
@@ -54,6 +63,7 @@ export function correctionOf(
   const present = own.entries.get(kind, name);
   if (source?.value === present?.value || (present && isLocal(present))) return NONE;
   const where = { kind, name, cas: present?.modifyIndex ?? 0 };
+  if (kind === CLUSTER_CA.kind && !hasLaterCa(primary, own)) return NONE;
   if (!source && kind === CERTIFICATE_ROOT) return formerRoot(present!, primary);
   if (!source) return { kind: 'write', command: { type: 'entry-delete', ...where } };
   if (!present && kind === ACL_KINDS.token && rules.tokens === 'known' && name !== ANONYMOUS) return NONE;
@@ -86,6 +96,12 @@ function formerRoot({ kind, name, value, modifyIndex }: EntryRow, primary: ReadT
   if (!root.isActive) return NONE;
   const inactive = JSON.stringify({ ...root, isActive: false });
   return { kind: 'write', command: { type: 'entry-set', kind, name, cas: modifyIndex, value: inactive } };
+}
+
+/** Only a secondary that was founded with the primary's CA follows it, and it never goes back to an earlier version. */
+function hasLaterCa(primary: ReadTables, own: ReadTables): boolean {
+  const [source, present] = [clusterCaIn(primary), clusterCaIn(own)];
+  return source !== undefined && source.id === present?.id && source.version > present.version;
 }
 
 /** Without parsing all tokens, of which logins create very many. Inside of a text, the quotation marks would have backslashes. */

@@ -3,6 +3,7 @@ import { ACL_KINDS, ANONYMOUS_ACCESSOR, BOOTSTRAP_SETTING, builtinPolicy, tokenO
 import { activeRoot } from '@tribune/mesh';
 import {
   CERTIFICATE_ROOT,
+  CLUSTER_CA,
   FEDERATION_STATE,
   NAMESPACE,
   SIGNING_AUTHORITY,
@@ -18,6 +19,8 @@ export function wouldBeLost(row: EntryRow, primary: ReadTables, own: ReadTables)
   const { kind, name } = row;
   // Former roots stay trusted, and each datacenter announces its gateways again.
   if (kind === CERTIFICATE_ROOT || kind === FEDERATION_STATE || isBuiltIn(row)) return false;
+  // It is a copy of the primary's from the start.
+  if (kind === CLUSTER_CA.kind) return false;
   if (kind === NAMESPACE) return namespaceCorrection(name, primary, own, 0).kind !== 'none';
   const original = primary.entries.get(kind, name);
   if (kind === ACL_KINDS.token && original && tokenOf(original).Hash === tokenOf(row).Hash) return false;

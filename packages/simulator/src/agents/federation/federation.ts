@@ -5,6 +5,7 @@ import { Timeline } from '../../machine/timeline';
 import type { WanLink } from '../../machine/wan';
 import type { SimAgent } from '../agent';
 import { applicationsOn, Cluster, TLS_DIRECTORY, withSummary, type ClusterOptions } from '../cluster';
+import { caOf, newCaIn } from '../cluster-ca';
 import { DividedAgent } from '../divided-agent';
 import { accessorOf, agentToken, provision, registerLocalService } from '../provision';
 import { agentTokenOf, secretOf, TOKENS } from '../settings';
@@ -128,6 +129,7 @@ export class Federation {
   }
 
   protected async found(cluster: Cluster, authority: Authority): Promise<void> {
+    if (this.options.hasClusterCa) await cluster.install(await newCaIn(this.applications));
     await boot(cluster, authority);
     await (cluster.hasAcls ? provision(cluster) : cluster.leader());
   }
@@ -141,6 +143,7 @@ export class Federation {
         ...(cluster.hasAcls && { acl: this.aclSettings(this.firstPlaceOf(cluster) + at, agent.isServer) }),
         ...(agent.isServer && { ...this.wanSettings(cluster, primary), ...this.options.secondarySettings }),
       };
+    if (this.options.hasClusterCa) await cluster.install(caOf(primary.servers[0]!));
     await boot(cluster, this.authority);
     await cluster.leader();
     // Without replication, the secondary gets neither the namespaces nor a CA.

@@ -4,12 +4,16 @@ import { DAY_MS } from '../drills/drill';
 import { startInPlace, withFederation, type Federation } from '../federation/federation';
 import { TOKENS } from '../settings';
 import { ChainChecker } from './chain-checker';
+import { ClusterCaYears } from './cluster-ca-years';
 import { issuedIn, withIssuedPrinted } from './issued-certificates';
-import { SETUP_NAMES, SETUPS, type Setup, type SetupName } from './setups';
+import { SETUP_NAMES, SETUPS, type Setup } from './setups';
+
+/** The last one is about the agents' own CA, and the others are about the mesh's. */
+const ALL_SETUPS = [...SETUP_NAMES, 'cluster-ca'] as const;
 
 export interface YearsRun extends Pick<ClusterOptions, 'seed' | 'print' | 'layout'> {
   /** @default one after the other, by the seed */
-  readonly setup?: SetupName;
+  readonly setup?: (typeof ALL_SETUPS)[number];
 }
 
 export interface YearsResult {
@@ -132,7 +136,7 @@ async function recovery(cluster: Cluster): Promise<void> {
 
 /** Lets three years pass in a federation, and checks every certificate that its servers issue. */
 export async function simulateYears(run: YearsRun): Promise<YearsResult> {
-  const { seed, setup = SETUP_NAMES.at((seed - 1) % SETUP_NAMES.length)! } = run;
+  const { seed, setup = ALL_SETUPS.at((seed - 1) % ALL_SETUPS.length)! } = run;
   const checker = new ChainChecker();
   const print = (line: string): void => {
     const issued = issuedIn(line);
@@ -142,10 +146,13 @@ export async function simulateYears(run: YearsRun): Promise<YearsResult> {
   const layout = run.layout;
   // A server that restarts soon after a jump would take it for weeks of absence.
   const settings = { server_rejoin_age_max: '87600h' };
+  const hasClusterCa = setup === 'cluster-ca';
+  const servers = hasClusterCa || seed % 4 === 0 ? 3 : 1;
   try {
     const trace = await withIssuedPrinted(() =>
-      withFederation({ seed, print, layout, settings, servers: seed % 4 === 0 ? 3 : 1 }, async (federation) => {
-        await new Years(federation, await SETUPS[setup](federation.primary), checker).pass();
+      withFederation({ seed, print, layout, settings, servers, hasClusterCa }, async (federation) => {
+        if (hasClusterCa) await new ClusterCaYears(federation).pass();
+        else await new Years(federation, await SETUPS[setup](federation.primary), checker).pass();
         return federation.timeline.digest;
       }),
     );
