@@ -1,8 +1,8 @@
-import type { ReadTables, TxnError, TxnOperation, TxnResult } from '@tribune/state-store';
+import { overrideOf, type ReadTables, type TxnError, type TxnOperation, type TxnResult } from '@tribune/state-store';
 import { AccessError, forbidden } from '../access-error';
 import type { Authorizer } from '../authorizer';
 import { enforce, type Grant } from '../grant';
-import { enforceCheck, enforceInstance, enforceNode } from './catalog-writes';
+import { enforceCheck, enforceInstance, enforceNode, enforceOverride } from './catalog-writes';
 import { enforceKeyWrite } from './key-writes';
 import { toRead, toWrite, may } from './requirement';
 import { canReadRow, shownCheck } from './row-access';
@@ -48,7 +48,7 @@ function enforceOperation(grant: Grant, operation: TxnOperation, tables: ReadTab
     case 'node':
       return enforceNode(grant, operation.node, tables);
     case 'service':
-      return enforceInstance(grant, { ...operation.service, node: operation.node }, tables);
+      return enforceService(grant, operation, tables);
     case 'check':
       return enforceCheck(grant, operation.check, tables);
     case 'session': {
@@ -57,6 +57,14 @@ function enforceOperation(grant: Grant, operation: TxnOperation, tables: ReadTab
       else if (!grant.authorizer.allowsAny('session', 'write', grant.tenant)) throw forbidden();
     }
   }
+}
+
+function enforceService(grant: Grant, operation: Operation<'service'>, tables: ReadTables): void {
+  const { verb, node, service, lasts, heals } = operation;
+  enforceInstance(grant, { ...service, node }, tables);
+  // Unless it is a clean-up, a deletion also changes the override of an absent instance, which can be another service's.
+  if (verb === 'delete' && !(lasts && heals) && overrideOf(tables, node, service.id))
+    enforceOverride(grant, { node, serviceId: service.id }, tables);
 }
 
 export function enforceKey(grant: Grant, { operation }: Operation<'kv'>): void {
