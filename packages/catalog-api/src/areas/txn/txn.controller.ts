@@ -65,7 +65,7 @@ export class TxnController {
     const run = QueryRun.of(this.resources, call);
     const respond = (outcome: WholeOutcome): Promise<Reply> => replyOf(outcome, isReadOnly, call, run);
     if (errors.length > 0) return respond({ kind: 'txn', results: [], errors });
-    if (isBulk(call)) {
+    if (isBulk(call) && operations.length > 0) {
       checkBulk(operations);
       return respond(await this.txn.writeWithoutResults(operations, call.caller));
     }

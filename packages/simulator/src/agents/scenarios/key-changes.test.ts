@@ -57,6 +57,7 @@ test.each(LAYOUTS)('a bulk transaction writes many keys or none, with the layout
     const bulk = (operations, token = FIRST) => ask(token, 'PUT /txn?bulk', operations);
     expect((await bulk(keys(1), '')).status).toBe(403);
     expect((await bulk(keys(1, 'delete-tree'))).status).toBe(400);
+    expect((await bulk([])).status).toBe(200);
     expect((await bulk(keys(16_385))).status).toBe(413);
     expect(reasonOf(await bulk([...keys(200), { KV: { Verb: 'set', Key: 'other' } }]))).toEqual([409, 'refused']);
     // That is more than the leader returns results for.
