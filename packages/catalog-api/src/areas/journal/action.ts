@@ -83,10 +83,13 @@ function changedFields<Row extends object>(before: Row, after: Row): string {
   const names = (Object.keys(after) as (keyof Row & string)[]).filter(
     (name) => !WITHOUT_MEANING.has(name) && textOf(before[name]) !== textOf(after[name]),
   );
-  return ['changed', names.map(wordsOf).join(', ')].join(' ').trimEnd();
+  return ['changed', [...new Set(names.map(nameOf))].join(', ')].join(' ').trimEnd();
 }
 
 const textOf = (value: unknown): string =>
   JSON.stringify(value, (_, part: unknown) => (typeof part === 'bigint' ? String(part) : part)) ?? '';
+
+/** `ownWeights` keeps the registered weights while an operator's weight replaces them. */
+const nameOf = (field: string): string => (field === 'ownWeights' ? 'weights' : wordsOf(field));
 
 const wordsOf = (name: string): string => name.replace(/[A-Z]/g, (letter) => ` ${letter.toLowerCase()}`);

@@ -38,6 +38,11 @@ test.each<readonly [string, string, Change]>([
   ['node/n1', 'removed', gone('nodes', node)],
   ['service/web', 'registered', put('services', service())],
   ['service/web', 'changed port', put('services', service({ port: 81 }), service())],
+  [
+    'service/web',
+    'changed weights',
+    put('services', service({ weights: { passing: 9, warning: 1 }, ownWeights: { passing: 1, warning: 1 } }), service()),
+  ],
   ['service/web', 'removed', gone('services', service())],
   ['node/n1', 'registered, critical', put('checks', check({ status: 'critical' }))],
   ['service/web', 'passing → warning', put('checks', ofWeb('warning'), ofWeb('passing'))],
