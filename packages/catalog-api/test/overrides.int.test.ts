@@ -128,7 +128,8 @@ test("a lasting deletion does not change the override of another service's absen
   await as('management', 'PUT /v1/catalog/register', { Node, Address: '10.0.0.3', Service: { Service: 'db' }, Check });
   await as('management', 'PUT /v1/catalog/deregister', { Node, ServiceID: 'db' });
   const remove = async (token: string, path: string) =>
-    (await as(token, `PUT ${path}`, [{ Service: { Verb: 'delete', Node, Service: { ID: 'db', Service: 'web' } } }])).status;
+    (await as(token, `PUT ${path}`, [{ Service: { Verb: 'delete', Node, Service: { ID: 'db', Service: 'web' } } }]))
+      .status;
   expect(await remove('web', '/v1/txn')).toBe(200);
   expect(await remove('web', '/v1/txn?lasting')).toBe(409);
   expect(await remove('management', '/v1/txn?lasting')).toBe(200);

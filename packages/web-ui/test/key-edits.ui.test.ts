@@ -186,6 +186,32 @@ test('an import can have more keys and bytes than an ordinary transaction', asyn
   expect(await keysIn('imported/')).toHaveLength(500);
 });
 
+test('no other file can be chosen while an import runs', async () => {
+  const { promise: isSeen, resolve: release } = Promise.withResolvers<void>();
+  await show('kv/slow/?do=import');
+  await page.route('**/v1/txn*', (route) => isSeen.then(() => route.continue()), { times: 1 });
+  await chooseFile(page, { 'slow/a': '1' });
+  await click('Import 1 key');
+  await page.locator('input[type=file]:disabled').waitFor();
+  release();
+  await says('Imported 1 key');
+});
+
+test('the former page does not take the address of the next one for its own', async () => {
+  const asked: string[] = [];
+  const note = (request) => asked.push(new URL(request.url()).pathname);
+  await stage.show('nodes');
+  await page.locator('[data-row]').first().waitFor();
+  page.on('request', note);
+  await page.evaluate(() => {
+    history.pushState(null, '', '/ui/eu-central/kv/prod/');
+    dispatchEvent(new PopStateEvent('popstate'));
+  });
+  await page.locator('main a[href*="/kv/prod/a"]').first().waitFor();
+  page.off('request', note);
+  expect(asked.filter((path) => path.endsWith('/prod'))).toEqual([]);
+});
+
 test('an import that is refused writes nothing', async () => {
   await show('kv/numbers/?do=import');
   await chooseFile(page, { 'numbers/a': '1', 'numbers/b': 'two', 'numbers/c': '3' });

@@ -93,7 +93,11 @@ const isInOneTenant = (node: StoredName, id: StoredName, service: StoredName): b
   isSameTenant(tenantOf(id), tenantOf(service)) && tenantOf(node).partition === tenantOf(service).partition;
 
 /** Of an instance that has left with its node, nobody knows the service any more: then it is about the node. */
-export function enforceOverride(grant: Grant, { node, serviceId }: Pick<OverrideCommand, 'node' | 'serviceId'>, tables: ReadTables): void {
+export function enforceOverride(
+  grant: Grant,
+  { node, serviceId }: Pick<OverrideCommand, 'node' | 'serviceId'>,
+  tables: ReadTables,
+): void {
   const known = serviceId ? (tables.services.get(node, serviceId) ?? overrideOf(tables, node, serviceId)) : undefined;
   if (known?.service !== undefined) enforce(grant, toWrite.service(known.service));
   else enforceNode(grant, { id: '', node }, tables);

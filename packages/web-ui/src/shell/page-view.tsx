@@ -1,32 +1,23 @@
-import { Component, type ComponentChildren, type ComponentType } from 'preact';
-import { useRef } from 'preact/hooks';
+import { Component, type ComponentChildren } from 'preact';
 import { scope } from '../api/scope';
 import { isRefused } from '../live/connection';
 import { Empty, Loading } from '../parts/state-view';
 import { CannotBeLoaded, useLoaded } from '../parts/use-loaded';
-import { pageLoader, type PageModule } from './places';
+import { loadedPage, pageLoader, type PageModule } from './places';
 import { address } from './router';
 
-interface Shown {
-  readonly place: string;
-  readonly page: ComponentType;
-}
-
-/** Loads the page of the address. The page before stays until it is there. */
+/** Loads the page of the address. The former page goes at once, because it would take the new address for its own. */
 export function PageView() {
   const { place } = address.value;
   const load = pageLoader(place);
   const result = useLoaded<PageModule>(load ?? (async () => ({ Page: NotFound })), place);
-  const shown = useRef<Shown | undefined>(undefined);
-  if (typeof result === 'object') shown.current = { place, page: result.module.Page };
-  if (result === 'failed') return <CannotBeLoaded />;
-  if (!shown.current) return <Loading />;
-  const { page: Page } = shown.current;
+  const Page = load ? loadedPage(place) : NotFound;
+  if (!Page) return result === 'failed' ? <CannotBeLoaded /> : <Loading />;
   // The sign-in page outlives the token that it replaces: it shows the bootstrap token after it has begun to use it.
-  const isSignIn = shown.current.place === 'sign-in';
+  const isSignIn = place === 'sign-in';
   if (isRefused.value && !isSignIn) return null;
   return (
-    <Guard key={isSignIn || `${scope.value} ${shown.current.place}`}>
+    <Guard key={isSignIn || `${scope.value} ${place}`}>
       <Page />
     </Guard>
   );

@@ -42,7 +42,20 @@ const ALL: readonly Omit<Place, 'load'>[] = [
   { name: 'access', title: 'Access', icon: 'access', key: 'a', group: 'cluster', needs: 'acls' },
 ];
 
-const loaderOf = (name: string): (() => Promise<PageModule>) | undefined => modules[`../pages/${name}/index.tsx`];
+const loaded = new Map<string, PageModule>();
+
+function loaderOf(name: string): (() => Promise<PageModule>) | undefined {
+  const load = modules[`../pages/${name}/index.tsx`];
+  if (!load) return undefined;
+  return async () => {
+    const module = await load();
+    loaded.set(name, module);
+    return module;
+  };
+}
+
+/** Returns undefined until the page has been loaded. */
+export const loadedPage = (name: string): ComponentType | undefined => loaded.get(name)?.Page;
 
 export const places: readonly Place[] = ALL.flatMap((place) => {
   const load = place.needs && !settings[place.needs] ? undefined : loaderOf(place.name);

@@ -41,7 +41,11 @@ test.each<readonly [string, string, Change]>([
   [
     'service/web',
     'changed weights',
-    put('services', service({ weights: { passing: 9, warning: 1 }, ownWeights: { passing: 1, warning: 1 } }), service()),
+    put(
+      'services',
+      service({ weights: { passing: 9, warning: 1 }, ownWeights: { passing: 1, warning: 1 } }),
+      service(),
+    ),
   ],
   ['service/web', 'removed', gone('services', service())],
   ['node/n1', 'registered, critical', put('checks', check({ status: 'critical' }))],

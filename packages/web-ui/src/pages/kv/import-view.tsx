@@ -56,6 +56,7 @@ export function ImportView({ folder }: { readonly folder: string }) {
         <input
           type="file"
           accept=".json,application/json"
+          disabled={busy !== false}
           onChange={({ currentTarget }) => void (currentTarget.files?.[0] && choose(currentTarget.files[0]))}
         />
       </label>
