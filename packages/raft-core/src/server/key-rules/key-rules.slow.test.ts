@@ -69,6 +69,11 @@ test('a transaction tells which operation breaks a rule', async () => {
   });
 });
 
+test('a reason does not grow with the schema', async () => {
+  apply(ruleOf('zones', 'zone', { enum: Array.from({ length: 1_000 }, (_, at) => `zone-${at}`) }));
+  expect(await reasonFor('zone', '1')).toMatch(/allowed values: "zone-0", .{400,500}…$/);
+});
+
 test('a rule holds for the keys of its own tenant only', async () => {
   const inTeam = (name: string): string => qualify(tenant('', 'team'), name);
   const value = JSON.stringify({ Name: 'own', Keys: 'own/', NeedsApproval: true });

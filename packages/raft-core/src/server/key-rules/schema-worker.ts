@@ -50,9 +50,15 @@ function problemIn(schema: string, bytes: Uint8Array): string | undefined {
     return 'it is not valid UTF-8';
   }
   if (validate(given.value)) return undefined;
-  const problem = reasonOf(validate.errors![0]!);
+  const problem = shortened(reasonOf(validate.errors![0]!));
   return given.syntax === undefined ? problem : `${problem} (it is not JSON: ${given.syntax})`;
 }
+
+/** A reason can quote much of the schema, and a transaction has one for each of many thousand values. */
+const REASON_LENGTH_MAX = 500;
+
+const shortened = (reason: string): string =>
+  reason.length > REASON_LENGTH_MAX ? `${reason.slice(0, REASON_LENGTH_MAX).toWellFormed()}…` : reason;
 
 /** `/port must be integer` */
 function reasonOf({ instancePath, message = 'is wrong', params }: ErrorObject): string {
