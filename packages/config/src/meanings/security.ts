@@ -56,7 +56,7 @@ export const securityTopics: readonly Topic[] = [
         'Serves gRPC with the certificate from `auto_encrypt` or `auto_config`. Only `grpc` has it.',
       tls_prefer_server_cipher_suites: 'Is deprecated, and ignored with a warning.',
       cluster_ca:
-        "Takes the agent's certificate from the cluster's own CA, which `tribune cluster init` creates in `data_dir`.",
+        "Takes the agent's certificate from the [cluster's own CA](../guides/tls.md#the-clusters-own-ca), which `tribune cluster init` creates in `data_dir`.",
       'auto_encrypt.allow_tls': 'Lets a server issue certificates to client agents.',
       'auto_encrypt.tls': 'Lets a client agent get and renew its certificate from the servers.',
       'auto_encrypt.dns_san': 'Further host names for that certificate.',

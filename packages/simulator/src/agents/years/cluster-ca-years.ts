@@ -99,6 +99,7 @@ export class ClusterCaYears {
   private async retire(): Promise<void> {
     const { status, text } = await this.change('retire');
     equal(status, 200, text);
+    await this.federation.timeline.sleep(1_000);
     await this.jump(RENEWAL_DAYS);
     for (const [, agent] of this.agents) equal(trustOf(agent), this.ca().certificate, `the trust of ${agent.name}`);
   }
