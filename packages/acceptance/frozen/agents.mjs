@@ -31,6 +31,7 @@ const settingsOf = (address) => ({
   },
   client: { retry_join: [address('server')], stored_answers: { max_age: FOREVER, services: ['db'] } },
   peer: SERVER,
+  founded: { ...SERVER, cluster_ca: true, auto_encrypt: { allow_tls: true } },
 });
 
 /** Leaves out the settings that the build refuses. @type {(program: string, settings: object, folder: string) => object} */
@@ -50,7 +51,7 @@ function knownOf(program, settings, folder) {
 export function agentsOf(commit, program, work) {
   const network = `127.${Number.parseInt(commit.slice(0, 2), 16) || 1}.${Number.parseInt(commit.slice(2, 4), 16)}`;
   /** @type {(name: string) => string} */
-  const address = (name) => `${network}.${['server', 'secondary', 'client', 'peer'].indexOf(name) + 1}`;
+  const address = (name) => `${network}.${['server', 'secondary', 'client', 'peer', 'founded'].indexOf(name) + 1}`;
   const agents = Object.entries(settingsOf(address)).map(([name, own]) => {
     const folder = join(work, name);
     mkdirSync(folder);

@@ -15,7 +15,7 @@ import { rejectClusters } from './rejection.mjs';
 
 /** Agents write coordinates, uses of tokens and stored answers on timers. */
 const TIMERS_MS = 75_000;
-const FROZEN = ['server', 'secondary', 'client'];
+const FROZEN = ['server', 'secondary', 'client', 'founded'];
 
 /** @type {(this: { Kind?: string }, key: string, value: unknown) => unknown} */
 function toExpect(key, value) {
@@ -51,7 +51,7 @@ async function peerWith(server, peer) {
 }
 
 /** Returns whether the build has tenants. @type {(agents: Record<string, Agent>) => Promise<boolean>} */
-async function fill({ server, secondary, client, peer }) {
+async function fill({ server, secondary, client, peer, founded }) {
   for (const request of records.SERVER_WRITES) await send(server, ...request);
   const { ID } = await send(server, 'PUT session/create', {
     Node: 'db1',
@@ -66,6 +66,7 @@ async function fill({ server, secondary, client, peer }) {
   const hasTenants = Boolean(await send(server, ...switchOn));
   await sleep(3_000);
   for (const request of hasTenants ? inTenants : []) await send(server, ...request);
+  for (const request of records.FOUNDED_WRITES) await send(founded, ...request);
   for (const request of records.CLIENT_WRITES) await send(client, ...request);
   if (hasTenants) await send(client, ...records.TENANT_CLIENT_WRITE);
   // This is more than one snapshot of Raft, so that the directory has a snapshot and a log.
@@ -110,17 +111,27 @@ async function expectations(/** @type {Record<string, Agent>} */ { server, secon
   };
 }
 
+/** Gives a server the CA of a new cluster, with the code of that build. @type {(build: string, server: Agent) => Promise<void>} */
+async function installCa(build, { folder }) {
+  const { newClusterCa, writeClusterCa } = await import(join(build, 'packages/launcher/dist/cluster-ca.js'));
+  const { systemClock: clock, systemRandom: random } = await import(join(build, 'packages/platform/dist/index.js'));
+  mkdirSync(join(folder, 'data'));
+  writeClusterCa(join(folder, 'data'), await newClusterCa('', { clock, random }));
+}
+
 const [commit] = process.argv.slice(2);
 const program = binaryOf(checkout(commit));
 const work = mkdtempSync(join(tmpdir(), 'tribune-freeze-'));
 const kept = join(work, 'kept');
 const agents = agentsOf(commit, program, work);
 try {
+  await installCa(checkout(commit), agents.founded);
   await startAll(Object.values(agents));
   const hasTenants = await fill(agents);
   mkdirSync(kept);
   await saveSnapshot(agents.server, join(kept, 'backup.snap'));
   await saveSnapshot(agents.secondary, join(kept, 'secondary.snap'));
+  await saveSnapshot(agents.founded, join(kept, 'founded.snap'));
   // No build leaves the cluster at this signal.
   await Promise.all(FROZEN.map((name) => agents[name].process.stop('SIGQUIT')));
   // The ballast only reserves space on the disk.

@@ -154,6 +154,9 @@ export const SERVER_WRITES = [
 ];
 export { TENANTS as TENANT_WRITES };
 
+/** These need a cluster with a CA of its own. @type {readonly Request[]} */
+export const FOUNDED_WRITES = [['PUT operator/cluster-ca/rotate']];
+
 /** @type {readonly Request[]} */
 export const CLIENT_WRITES = [
   ['PUT agent/service/register', { Name: 'local', Port: 80, Tags: ['a'], Check: { CheckID: 'ttl', TTL: FOREVER } }],

@@ -1,5 +1,5 @@
 import { hash } from 'node:crypto';
-import { mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { stateOfFile } from '@tribune/cli';
@@ -59,10 +59,10 @@ async function entriesOf(file) {
 }
 
 /** This also covers the entries that no route shows. */
-async function expectAllEntries({ host, ports }) {
+async function expectAllEntries({ host, ports }, saved = 'backup.snap') {
   const response = await fetch(`http://${host}:${ports.http}/v1/snapshot`);
   writeFileSync(join(folder, 'now.snap'), Buffer.from(await response.arrayBuffer()));
-  const lasting = (await entriesOf('backup.snap')).filter((entry) => !PASSING.test(entry));
+  const lasting = (await entriesOf(saved)).filter((entry) => !PASSING.test(entry));
   expect(await entriesOf('now.snap')).toEqual(expect.arrayContaining(lasting));
 }
 
@@ -84,6 +84,7 @@ describe.each(FORMATS)('the data of %s', (format) => {
     await expectAllEntries(server);
     await expectWriteAtLevel(server);
     await expectResponses(await secondary.ready(), expected.secondary);
+    if (existsSync(join(folder, 'founded'))) await expectAllEntries(await start('founded').ready(), 'founded.snap');
     await client.ready();
     // A proxy gets its central configuration in the background.
     await eventually('the registrations', () => expectResponses(client, expected.client).then(() => true));
@@ -104,7 +105,7 @@ test('each format has one small archive, and the newest has every kind of entry'
   expect(archives.sort()).toEqual(FORMATS.map((format) => `${format}.tar.gz`).sort());
   expect(archives.filter((name) => statSync(join(FROZEN, name)).size >= 1 << 20)).toEqual([]);
   await unpack(FORMATS.at(-1));
-  const entries = [...(await entriesOf('backup.snap')), ...(await entriesOf('secondary.snap'))];
+  const entries = (await Promise.all(['backup.snap', 'secondary.snap', 'founded.snap'].map(entriesOf))).flat();
   const isStored = (kind) => entries.some((entry) => entry.startsWith(kind.endsWith('/') ? kind : `${kind} `));
   expect(ENTRY_KINDS.filter((kind) => !isStored(kind))).toEqual(ONLY_IN_OLDER_DATA);
 });
