@@ -21,6 +21,8 @@ export interface ClusterCa {
   readonly privateKey: string;
   /** The authorities before this one that are still trusted, the latest first. */
   readonly former: readonly FormerCa[];
+  /** PEM: the cross-signatures of the authorities that were retired last. They lead an agent that was off meanwhile to this one. */
+  readonly bridge?: string | undefined;
   /** The primary gossip key, so that a snapshot is all that a rebuild needs. Base64; empty if there is none. */
   readonly gossipKey: string;
 }

@@ -1,4 +1,4 @@
-import type { ClusterCa } from '@tribune/model';
+import { trustedCertificates, type ClusterCa } from '@tribune/model';
 import { issue, type CertificateContent } from '@tribune/platform/x509';
 import { LOOPBACK_NAMES, newSerialNumber } from '../mesh-certificate';
 import { keyIn } from '../public-key';
@@ -28,6 +28,8 @@ export async function signAgent(
   return (await issue(content, keyIn(publicKey), ca)) + chainOf(ca);
 }
 
-/** It leads through every trusted authority and ends with the oldest, so that a stranger finds the key of any pin in it. */
-const chainOf = ({ certificate, former }: ClusterCa): string =>
-  former.map(({ crossSignature }) => crossSignature).join('') + (former.at(-1)?.certificate ?? certificate);
+/** It has the key of every trusted authority, so that a stranger finds any pin in it. */
+const chainOf = (ca: ClusterCa): string => crossSignaturesOf(ca) + (ca.bridge ?? trustedCertificates(ca).at(-1)!);
+
+export const crossSignaturesOf = ({ former }: ClusterCa): string =>
+  former.map(({ crossSignature }) => crossSignature).join('');

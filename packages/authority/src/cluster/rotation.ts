@@ -2,7 +2,7 @@ import { X509Certificate } from 'node:crypto';
 import type { ClusterCa } from '@tribune/model';
 import { crossSign } from '@tribune/platform/x509';
 import { newSerialNumber } from '../mesh-certificate';
-import { CERTIFICATE_LIFETIME_MS } from './agent-certificate';
+import { CERTIFICATE_LIFETIME_MS, crossSignaturesOf } from './agent-certificate';
 import { newClusterCa, nextVersion, type CaPorts } from './cluster-ca';
 
 /** Each adds a certificate to the chain of every handshake. */
@@ -20,7 +20,7 @@ export async function rotated(ca: ClusterCa, ports: CaPorts): Promise<ClusterCa>
   const validity = { notBefore, notAfter, serialNumber: newSerialNumber(ports.random) };
   const crossSignature = await crossSign(next.certificate, validity, ca);
   const latest = { certificate: ca.certificate, crossSignature, replacedAtMs: Math.floor(ports.clock.wallMs()) };
-  return { ...next, former: [latest, ...ca.former] };
+  return { ...next, former: [latest, ...ca.former], bridge: ca.bridge };
 }
 
 /** Returns when the last certificate of a former authority expires, or undefined if there is none. Unix time in milliseconds. */
@@ -30,5 +30,6 @@ export const retirementMsOf = ({ former: [latest] }: ClusterCa): number | undefi
 export const retired = (ca: ClusterCa, { clock }: Pick<CaPorts, 'clock'>): ClusterCa => ({
   ...ca,
   former: [],
+  bridge: crossSignaturesOf(ca),
   version: nextVersion(ca, clock),
 });

@@ -12,7 +12,7 @@ import {
   writeClusterCa,
 } from '@tribune/authority/cluster';
 import { loadConfig, parseFlags } from '@tribune/config';
-import { certificatesIn, silentLogger, systemRandom as random } from '@tribune/platform';
+import { certificatesIn, leadsTo, silentLogger, systemRandom as random } from '@tribune/platform';
 import { newPrivateKey, publicKeyOf } from '@tribune/platform/x509';
 import { SimClock } from '@tribune/testkit';
 import { AgentSecurity } from '../composition/security';
@@ -71,6 +71,7 @@ test('after two rotations, the chain has the key of every trusted CA, and retiri
   await renewed();
   expect(security.internalRpc.authorities).toEqual([third.certificate]);
   expect(readFileSync(join(folder, 'ca.pem'), 'utf8')).toBe(third.certificate);
+  expect(leadsTo(security.issued!.certificate, ca.certificate)).toBe(true);
 });
 
 test('a forced rotation is saved at once, and used when the other servers have had time to learn of it', async () => {

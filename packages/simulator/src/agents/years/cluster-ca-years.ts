@@ -87,13 +87,12 @@ export class ClusterCaYears {
     this.setClocks(10);
     await timeline.sleep(SETTLE_MS);
     match((await this.change('retire', primary)).text, /dc2/);
-    for (const agent of secondary.agents) agent.start();
+    for (const server of secondary.servers) server.start();
+    await primary.until('the retirement', async () => (await this.change('retire', primary)).status === 200, 120_000);
+    await timeline.sleep(5_000);
+    // They know only the CA that nobody else trusts any more.
+    for (const agent of secondary.clientAgents) agent.start();
     await this.check();
-    await secondary.until('the new CA', () =>
-      secondary.servers.every((one) => caOf(one).version === this.ca().version),
-    );
-    await this.jump(RENEWAL_DAYS);
-    await this.retire();
   }
 
   private async retire(): Promise<void> {
