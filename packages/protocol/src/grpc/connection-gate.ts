@@ -16,6 +16,7 @@ import {
   type Logger,
   type TransportSecurity,
 } from '@tribune/platform';
+import { Abandonments } from './abandonments';
 import { nameAmongServers } from './channel-security';
 import { holdBytes, peek } from './first-bytes';
 import { likelyReason } from './handshake-failures';
@@ -59,7 +60,8 @@ export class ConnectionGate {
   private readonly shaking = new Map<string, () => void>();
   private readonly queue = new HandshakeQueue(systemClock, () => this.options.isStarting?.() ?? false);
   /** It is apart from the refusals, so that it hides none of them. */
-  private readonly abandonments: RefusalLog;
+  private readonly abandonmentLog: RefusalLog;
+  private readonly abandonments = new Abandonments();
   private readonly refused = new WeakSet<Socket>();
   private isClosed = false;
 
@@ -69,7 +71,7 @@ export class ConnectionGate {
     logger: Logger,
   ) {
     this.refusals = new RefusalLog(logger);
-    this.abandonments = new RefusalLog(logger);
+    this.abandonmentLog = new RefusalLog(logger);
     // Handshakes that have begun end with the certificates that they began with.
     this.unfollow = [
       options.security.follow(() => (this.tls = undefined)),
@@ -184,12 +186,13 @@ export class ConnectionGate {
     const { security } = this.options;
     socket.destroy();
     if (security.protocol !== 'internal_rpc' || this.isClosed || this.refused.has(socket)) return;
+    const peer = unmappedAddress(address) || 'a client';
+    if (!this.abandonments.repeats(peer, systemClock.monotonicMs())) return;
     const own = security.contextOptions().cert as string;
     const why = `${likelyReason(new X509Certificate(own), 'the issuer or the name')} (${certificateText(own)})`;
-    const reason = `the client has ended the handshake, and may have refused this agent's certificate: ${why}`;
-    const peer = unmappedAddress(address) || 'a client';
+    const reason = `the client has ended the handshake several times, and may have refused this agent's certificate: ${why}`;
     security.reportFailure({ refused: 'served', peer, reason });
-    this.abandonments.report(peer, reason);
+    this.abandonmentLog.report(peer, reason);
   }
 
   private refuseCertificate(socket: TLSSocket): void {

@@ -5,6 +5,7 @@ import type { Client } from '@grpc/grpc-js';
 import {
   HandshakeQueue,
   silentLogger,
+  systemClock,
   TransportSecurity,
   type HandshakeFailure,
   type Security,
@@ -29,6 +30,7 @@ describe('gRPC with TLS', () => {
     otherCa = await TestAuthority.create();
   });
   afterEach(async () => {
+    jest.restoreAllMocks();
     for (const client of clients.splice(0)) client.close();
     await server.stop();
   });
@@ -184,8 +186,22 @@ describe('gRPC with TLS', () => {
       const [own, client] = [await atServer(), await atClient()];
       await listen(own);
       const failures = Promise.all([failureAt(own), failureAt(client)]);
-      await expect(ask(client)).rejects.toThrow();
+      // Each attempt seems to come seconds after the one before.
+      let nowMs = systemClock.monotonicMs();
+      jest.spyOn(systemClock, 'monotonicMs').mockImplementation(() => (nowMs += 1_001));
+      for (let attempt = 0; attempt < 3; attempt++) await expect(ask(client)).rejects.toThrow();
       expect(await failures).toMatchObject([failure('served', /not trust.*\(CN=/), failure('server', /\(CN=/)]);
+    });
+
+    test('a client that has given up on a stalled server has refused nobody', async () => {
+      const own = await security(ca, SERVER, { verifyOutgoing: true });
+      await listen(own);
+      const failures: HandshakeFailure[] = [];
+      own.followFailures((one) => failures.push(one));
+      const socket = connect({ host: '127.0.0.1', port: server.port, rejectUnauthorized: false }, () => socket.end());
+      await once(socket.resume(), 'close');
+      await ask(await security(ca, CLIENT, STRICT));
+      expect(failures).toEqual([]);
     });
 
     test('a client that leaves after its request has refused nobody', async () => {
