@@ -328,6 +328,10 @@ export const commands: Group['commands'] = {
   ),
   services,
   snapshot,
+  status: leaf(
+    'Shows whether all is well with the cluster',
+    () => (require('./status/status') as typeof import('./status/status')).status,
+  ),
   tls,
   top: leaf('Lists the clients that cost the servers most', () => (require('./top') as typeof import('./top')).top),
   troubleshoot,

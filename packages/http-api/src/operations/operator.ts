@@ -315,6 +315,49 @@ const usage = object(
   },
 );
 
+const certificates = {
+  Node: string,
+  Certificates: described(
+    'For each protocol and source, the one that expires first',
+    list(
+      object({
+        Protocol: string,
+        Source: described('`issued` ones are renewed by the agent', oneOf('cert_file', 'ca_file', 'issued')),
+        Subject: string,
+        ExpiresAt: time,
+      }),
+    ),
+  ),
+  Problems: described('As in the metric `tribune_launcher_certificate_problem`', list(string)),
+};
+
+const status = operations(COMMON, {
+  'GET /v1/operator/certificates': {
+    answeredBy: 'agent',
+    summary: 'When the certificates of this agent expire, and what is wrong with them',
+    needs: ['operator:read'],
+    answer: json(object(certificates)),
+  },
+  'GET /v1/operator/status': {
+    answeredBy: 'servers',
+    summary: "The servers' certificates, the agents' versions and the last snapshot. What cannot be read is absent",
+    needs: ['operator:read'],
+    query: ['dc', parameter('local', 'Only the certificates of the responding server', flag)],
+    answer: json(
+      object(
+        { Servers: described('Those that have responded', list(object({ ID: string, ...certificates }))) },
+        {
+          Versions: described('The number of live agents with each version of Tribune', map(integer)),
+          MeshAuthorityExpiresAt: described("Null if the mesh has no CA", nullable(time)),
+          LastSnapshotAt: described('Null if none was ever saved', nullable(time)),
+          FailingSnapshotChecks: described('Critical checks of the service `consul-snapshot`', integer),
+          MissingComponents: integer,
+        },
+      ),
+    ),
+  },
+});
+
 const others = operations(COMMON, {
   'GET /v1/operator/gossip/log': {
     answeredBy: 'agent',
@@ -471,4 +514,4 @@ const others = operations(COMMON, {
   'GET /v1/operator/utilization': { summary: 'Consul Enterprise only: 404' },
 });
 
-export const operator = { ...raft, ...autopilot, ...keyring, ...features, ...others };
+export const operator = { ...raft, ...autopilot, ...keyring, ...features, ...status, ...others };

@@ -12,6 +12,7 @@ import { OperatorService } from './operator.service';
 import { RpcMethodsController } from './rpc-methods.controller';
 import { SegmentController } from './segment.controller';
 import { ServerReports } from './server-reports';
+import { ClusterStatusController } from './status.controller';
 import { TenancyController } from './tenancy.controller';
 import { UsageController } from './usage.controller';
 import { WriteFreezeController } from './write-freeze.controller';
@@ -20,6 +21,7 @@ export const operatorArea: ModuleMetadata = {
   controllers: [
     OperatorController,
     ClusterCaController,
+    ClusterStatusController,
     ComponentsController,
     FeaturesController,
     KeyringController,

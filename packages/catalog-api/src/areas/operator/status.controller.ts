@@ -1,0 +1,97 @@
+import { Controller, Inject } from '@nestjs/common';
+import { toRead } from '@tribune/acl';
+import type { AnswerOf, HttpApi } from '@tribune/http-api';
+import { VERSION_TAG } from '@tribune/model';
+import { OtherServers } from '@tribune/pipeline/forwarding';
+import type { MetricReading, Metrics } from '@tribune/platform';
+import type { MembershipApi } from '@tribune/protocol';
+import type { Call } from '../../http/call';
+import type { CatalogApiOptions } from '../../http/options';
+import { json, type Reply } from '../../http/reply';
+import { Serves } from '../../http/route';
+import { MEMBERSHIP, METRICS, OPTIONS } from '../../http/tokens';
+import { timeJson } from '../journal/entry.json';
+
+type Certificates = AnswerOf<HttpApi['GET /v1/operator/certificates']>;
+type Report = AnswerOf<HttpApi['GET /v1/operator/status']>;
+type Values = MetricReading['values'];
+
+/** What `tribune status` needs beyond Raft. It comes from the metrics that the alerts use, which cover all processes of a node. */
+@Controller()
+export class ClusterStatusController {
+  constructor(
+    private readonly others: OtherServers,
+    @Inject(METRICS) private readonly metrics: Metrics,
+    @Inject(MEMBERSHIP) private readonly membership: MembershipApi,
+    @Inject(OPTIONS) private readonly options: CatalogApiOptions,
+  ) {}
+
+  @Serves('GET /v1/operator/certificates')
+  async certificates({ caller }: Call): Promise<Reply> {
+    await caller.require(toRead.operator());
+    return json(await this.ownCertificates());
+  }
+
+  @Serves('GET /v1/operator/status')
+  async status({ query, caller }: Call): Promise<Reply> {
+    await caller.require(toRead.operator());
+    const own = { ID: this.options.nodeId, ...(await this.ownCertificates()) };
+    if (query.has('local')) return json({ Servers: [own] } satisfies Report);
+    const [asked, versions, ofState] = await Promise.all([
+      this.others.ask('/v1/operator/status?local', caller),
+      this.versions().catch(() => undefined),
+      this.ofState(),
+    ]);
+    const others = (asked as readonly (Report | undefined)[]).flatMap((one) => one?.Servers ?? []);
+    return json({ Servers: [own, ...others], ...versions, ...ofState } satisfies Report);
+  }
+
+  private async ownCertificates(): Promise<Certificates> {
+    const [expiries = [], problems = []] = await this.valuesOf([
+      'tribune_launcher_certificate_source_expiry_timestamp_seconds',
+      'tribune_launcher_certificate_problem',
+    ]);
+    return {
+      Node: this.options.nodeName,
+      Certificates: expiries.map(({ labels, value }) => ({
+        Protocol: String(labels.protocol),
+        Source: labels.source as Certificates['Certificates'][number]['Source'],
+        Subject: String(labels.subject),
+        ExpiresAt: timeJson(value * 1000),
+      })),
+      Problems: [...new Set(problems.map(({ labels }) => String(labels.problem)))],
+    };
+  }
+
+  private async versions(): Promise<Pick<Report, 'Versions'>> {
+    const alive = (await this.membership.members('lan')).filter(({ status }) => status === 'alive');
+    const groups = Map.groupBy(alive, ({ tags }) => tags[VERSION_TAG] ?? 'unknown');
+    return { Versions: Object.fromEntries([...groups].map(([version, { length }]) => [version, length])) };
+  }
+
+  /** The result is empty while the `raft-core` of this node is away. */
+  private async ofState(): Promise<Omit<Report, 'Servers' | 'Versions'>> {
+    const [authority, saved, checks, missing] = await this.valuesOf([
+      'tribune_raft_core_authority_expiry_timestamp_seconds',
+      'tribune_raft_core_snapshot_saved_timestamp_seconds',
+      'tribune_raft_core_snapshot_checks',
+      'tribune_raft_core_missing_components',
+    ]);
+    if (!authority || !saved || !checks || !missing) return {};
+    return {
+      MeshAuthorityExpiresAt: timeOrNull(sum(authority)),
+      LastSnapshotAt: timeOrNull(sum(saved)),
+      FailingSnapshotChecks: sum(checks.filter(({ labels }) => labels.status === 'critical')),
+      MissingComponents: sum(missing),
+    };
+  }
+
+  private async valuesOf(names: readonly string[]): Promise<readonly (Values | undefined)[]> {
+    const readings = await this.metrics.read(names);
+    return names.map((name) => readings.find((reading) => reading.name === name)?.values);
+  }
+}
+
+const sum = (values: Values): number => values.reduce((total, { value }) => total + value, 0);
+
+const timeOrNull = (seconds: number): string | null => (seconds > 0 ? timeJson(Math.round(seconds * 1000)) : null);
