@@ -2,6 +2,7 @@ import { CodedError } from '@tribune/platform';
 import type { ErrorCode } from '@tribune/platform/http-error';
 import { localName, tenantOf } from '@tribune/tenancy';
 import type { Requirement } from './authorizer';
+import { lackOf } from './denials/lack';
 import type { Grant } from './grant';
 import { ANONYMOUS_ACCESSOR } from './kinds';
 import { LEVELS } from './rules/reach';
@@ -27,11 +28,14 @@ export function unknownToken(isBootstrapped = true): AccessError {
 export const forbidden = (reason?: string): AccessError =>
   new AccessError({ code: 'DENIED' }, reason === undefined ? 'Permission denied' : `Permission denied: ${reason}`);
 
-/** Names the token by its accessor, never by its secret. */
+/** Notes the denial, and returns its error. That names the token by its accessor, never by its secret. */
 export function denied(
-  { accessor, hasTenants }: Pick<Grant, 'accessor' | 'hasTenants'>,
+  grant: Pick<Grant, 'accessor' | 'hasTenants' | 'noteLacks'>,
   requirement: Requirement,
+  { isPrefix = false } = {},
 ): AccessError {
+  grant.noteLacks?.([lackOf(requirement, { isPrefix })]);
+  const { accessor, hasTenants } = grant;
   const { resource, permission, name } = requirement;
   const isAnonymous = accessor === ANONYMOUS_ACCESSOR;
   const who = isAnonymous ? 'anonymous token' : `token with AccessorID '${accessor}'`;

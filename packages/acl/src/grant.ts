@@ -1,6 +1,7 @@
 import type { Tenant } from '@tribune/tenancy';
 import { UNLIMITED, type Authorizer, type Requirement } from './authorizer';
 import { denied } from './access-error';
+import type { Lack } from './denials/lack';
 
 /** From where a token is used: the agent that was asked, and the address of its client. */
 export interface Place {
@@ -36,6 +37,8 @@ export interface Grant {
   usedFrom?(place: Place): void;
   /** Nobody has told the place since the uses were taken. */
   readonly lacksPlace?: boolean;
+  /** Remembers permissions that the token did not have, for `tribune acl denials`. */
+  noteLacks?(lacks: readonly Lack[]): void;
 }
 
 export interface TokenUse {
@@ -97,6 +100,9 @@ export const NO_ACCESS_CONTROL: LocalAccessControl = {
   defaultPolicy: 'allow',
   resolve: () => UNLIMITED_GRANT,
 };
+
+/** Returns the same grant for a question about what would be allowed, whose refusal is no denial. */
+export const onTrial = (grant: Grant): Grant => Object.create(grant, { noteLacks: { value: undefined } }) as Grant;
 
 /** Throws an `AccessError` unless the token may do this. */
 export function enforce(grant: Grant, requirement: Requirement): void {

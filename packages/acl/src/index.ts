@@ -26,6 +26,7 @@ export { ruleText, type Access, type PolicyRules, type Rule } from './rules/rule
 export { RulesError } from './rules/rules-error';
 export {
   enforce,
+  onTrial,
   CATCHING_UP,
   forOutages,
   NO_ACCESS_CONTROL,
@@ -153,3 +154,8 @@ export { entryKey, policySet } from './resolution/policy-set';
 
 export { distrustIn, outdatedCopies, type Distrust } from './copies/distrust';
 export { fingerprintOf, FINGERPRINTS_MAX, verdictOn, type CopyVerdict } from './copies/fingerprint';
+export { DenialLog, LACKS_PER_TOKEN_MAX, type Denial } from './denials/denial-log';
+export { lacksAmong } from './denials/hidden-rows';
+export { isMet, lackOf, mayKnowOf, NO_LACKS, ruleFor, type Lack } from './denials/lack';
+export { denialsIn, noteDenialsIn } from './denials/node-denials';
+export { lacksForEntries } from './enforcement/entry-access';

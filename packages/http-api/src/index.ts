@@ -50,7 +50,7 @@ export {
   type RequestCategory,
   type Searched,
 } from './description/choices';
-export { aclModeRequest, authorizationRequests, bootstrapRequest } from './requests/acl';
+export { aclModeRequest, authorizationRequests, denialReports, bootstrapRequest } from './requests/acl';
 export {
   givenPolicy,
   givenRole,

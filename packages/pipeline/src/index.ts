@@ -20,7 +20,7 @@ export {
   type ReadAccess,
   type ReadOptions,
 } from './query';
-export { FRESH, hasHiddenRows, rowsFor, type Freshness, type GrantedRead } from './read';
+export { FRESH, hasHiddenRows, lacksIn, rowsFor, type Freshness, type GrantedRead } from './read';
 export { Deadlines, overdue } from './deadlines';
 export type { PipelineSettings } from './stage';
 export { NO_PATH } from './stages/forwarding';

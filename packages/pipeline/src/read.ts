@@ -1,4 +1,4 @@
-import { VisibleTables, type Grant } from '@tribune/acl';
+import { NO_LACKS, VisibleTables, type Grant, type Lack } from '@tribune/acl';
 import type { AskedFence, Permit } from '@tribune/replica';
 import { inTenant, StagedTables, type ReadTables } from '@tribune/state-store';
 import type { Operation, Reader } from './operation';
@@ -56,3 +56,6 @@ export function rowsFor(read: GrantedRead): (all: ReadTables) => ReadTables {
 
 /** Whether a query on the result of {@link rowsFor} has met a row that the token may not read. */
 export const hasHiddenRows = (tables: ReadTables): boolean => tables instanceof VisibleTables && tables.hasHidden;
+
+/** Returns what the token lacks for the first of those rows. */
+export const lacksIn = (tables: ReadTables): readonly Lack[] => (tables instanceof VisibleTables ? tables.lacks : NO_LACKS);

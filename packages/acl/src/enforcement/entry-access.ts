@@ -3,6 +3,8 @@ import { keptQuota, type EntryRow, type ReadTables } from '@tribune/state-store'
 import { ANY_NAMESPACE, localName, qualify, tenant, tenantOf, type StoredName } from '@tribune/tenancy';
 import { denied, forbidden } from '../access-error';
 import type { Authorizer, Requirement } from '../authorizer';
+import { HIDDEN_ROWS_MAX, lacksAmong } from '../denials/hidden-rows';
+import type { Lack } from '../denials/lack';
 import { enforce, type Grant } from '../grant';
 import { enforceEnvoyCode } from './envoy-code';
 import { enforceObject } from './object-access';
@@ -88,6 +90,13 @@ export function enforceEntryRead(grant: Grant, entry: Pick<EntryRow, 'kind' | 'n
   if (canReadEntry(grant.authorizer, entry)) return;
   const needed = readRequirement(entry);
   throw typeof needed === 'string' ? forbidden() : denied(grant, needed);
+}
+
+/** Returns what the rules lack for the first of these entries that they hide. */
+export function lacksForEntries(authorizer: Authorizer, entries: readonly EntryRow[]): readonly Lack[] {
+  const hidden = entries.values().filter((entry) => !canReadEntry(authorizer, entry));
+  const needed = hidden.take(HIDDEN_ROWS_MAX).map(readRequirement);
+  return lacksAmong(authorizer, needed.filter((one) => typeof one !== 'string').toArray());
 }
 
 function readRequirement({ kind, name }: Pick<EntryRow, 'kind' | 'name'>): Requirement | 'public' | 'nobody' {

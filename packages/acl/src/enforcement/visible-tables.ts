@@ -12,6 +12,8 @@ import {
 } from '@tribune/state-store';
 import { isQualified, localName, type StoredName } from '@tribune/tenancy';
 import type { Authorizer } from '../authorizer';
+import { HIDDEN_ROWS_MAX, lacksAmong, requirementsOf, type HiddenRow } from '../denials/hidden-rows';
+import { NO_LACKS, type Lack } from '../denials/lack';
 import { canReadRow, shownCheck } from './row-access';
 
 type Nodes = ReadTables['nodes'];
@@ -23,21 +25,31 @@ type Coordinates = ReadTables['coordinates'];
 
 /** Which rows a token may read, and whether a query has met one that it may not. */
 class Visibility {
-  hasHidden = false;
+  /** The first of those rows. */
+  readonly hidden: HiddenRow[] = [];
   /** A hidden row of another node does not count. */
   isAsked: ((node: StoredName) => boolean) | undefined;
 
   constructor(readonly authorizer: Authorizer) {}
 
-  readonly node = (row: Node): boolean => this.tell(canReadRow(this.authorizer, 'nodes', row), row.node);
+  get hasHidden(): boolean {
+    return this.hidden.length > 0;
+  }
+
+  readonly node = (row: Node): boolean =>
+    canReadRow(this.authorizer, 'nodes', row) || this.hide({ table: 'nodes', row }, row.node);
   readonly service = (row: ServiceInstance): boolean =>
-    this.tell(canReadRow(this.authorizer, 'services', row), row.node);
+    canReadRow(this.authorizer, 'services', row) || this.hide({ table: 'services', row }, row.node);
   /** Who asks for the proxies or the tags of a service must be allowed to read it. */
-  readonly serviceName = (name: StoredName): boolean => this.tell(this.authorizer.allows('service', 'read', name));
-  readonly check = (row: HealthCheck): boolean => this.tell(canReadRow(this.authorizer, 'checks', row), row.node);
-  readonly key = (row: KvEntry): boolean => this.tell(canReadRow(this.authorizer, 'kv', row));
-  readonly session = (row: Session): boolean => this.tell(canReadRow(this.authorizer, 'sessions', row));
-  readonly coordinate = (row: CoordinateRow): boolean => this.tell(canReadRow(this.authorizer, 'coordinates', row));
+  readonly serviceName = (row: StoredName): boolean =>
+    this.authorizer.allows('service', 'read', row) || this.hide({ table: 'serviceNames', row });
+  readonly check = (row: HealthCheck): boolean =>
+    canReadRow(this.authorizer, 'checks', row) || this.hide({ table: 'checks', row }, row.node);
+  readonly key = (row: KvEntry): boolean => canReadRow(this.authorizer, 'kv', row) || this.hide({ table: 'kv', row });
+  readonly session = (row: Session): boolean =>
+    canReadRow(this.authorizer, 'sessions', row) || this.hide({ table: 'sessions', row });
+  readonly coordinate = (row: CoordinateRow): boolean =>
+    canReadRow(this.authorizer, 'coordinates', row) || this.hide({ table: 'coordinates', row });
 
   one<Row>(row: Row | undefined, isVisible: (row: Row) => boolean): Row | undefined {
     return row && isVisible(row) ? row : undefined;
@@ -47,9 +59,10 @@ class Visibility {
     for (const row of rows) if (isVisible(row)) yield row;
   }
 
-  private tell(isVisible: boolean, node?: StoredName): boolean {
-    if (!isVisible) this.hasHidden ||= node === undefined || (this.isAsked?.(node) ?? true);
-    return isVisible;
+  private hide(row: HiddenRow, node?: StoredName): false {
+    const hasRoom = this.hidden.length < HIDDEN_ROWS_MAX;
+    if (hasRoom && (node === undefined || (this.isAsked?.(node) ?? true))) this.hidden.push(row);
+    return false;
   }
 }
 
@@ -83,6 +96,12 @@ export class VisibleTables extends WrappedTables implements ReadTables {
   /** Whether a query has met a row that the token may not read. */
   get hasHidden(): boolean {
     return this.visibility.hasHidden;
+  }
+
+  /** What the token lacks for the first of those rows. */
+  get lacks(): readonly Lack[] {
+    const { authorizer, hidden } = this.visibility;
+    return hidden.length === 0 ? NO_LACKS : lacksAmong(authorizer, hidden.flatMap(requirementsOf));
   }
 
   /** The query is only about nodes with this metadata, so {@link hasHidden} says nothing about the rows of others. */

@@ -6,6 +6,7 @@ import { unknownToken } from '../access-error';
 import { UNLIMITED, type Authorizer } from '../authorizer';
 import { requireTrusted } from '../copies/distrust';
 import type { AuthorizerOptions } from '../decisions/create-authorizer';
+import type { Lack } from '../denials/lack';
 import type { AccessControl, Grant, Place, TokenUse } from '../grant';
 import {
   ACL_KINDS,
@@ -34,6 +35,8 @@ export interface ResolverOptions extends AuthorizerOptions {
   readonly isSecondary?: boolean;
   /** Is told of each secret for which there is no token. */
   readonly unknown?: (secret: string) => void;
+  /** Is told of the permissions that a token did not have for a request. */
+  readonly noteLacks?: (accessor: string, lacks: readonly Lack[]) => void;
   /** Throws while the view may be too old to tell what a token may do. */
   readonly requireCurrent?: (acceptsOutage: boolean) => void;
   /** Tokens that are remembered. @default 16384 */
@@ -86,6 +89,7 @@ class TokenGrant implements Grant {
     facts: TokenFacts,
     private readonly rules: Rules,
     private readonly nowMs: () => number,
+    private readonly onLacks?: ResolverOptions['noteLacks'],
   ) {
     const { accessor, description, secret, name, tenant, expiresMs = Infinity, isLocal = false, changedAt = 0 } = facts;
     this.accessor = accessor;
@@ -131,6 +135,10 @@ class TokenGrant implements Grant {
 
   usedFrom(place: Place): void {
     this.place = place;
+  }
+
+  noteLacks(lacks: readonly Lack[]): void {
+    this.onLacks?.(this.accessor, lacks);
   }
 
   /** Whether it was used since the last call, and from where. */
@@ -301,7 +309,7 @@ export class TokenResolver implements AccessControl {
     const changedAt = Math.max(row.modifyIndex, rules.changedAt);
     const { AccessorID: accessor, SecretID: secret, Description: description, Local: isLocal } = token;
     const facts = { accessor, description, secret, name: row.name, tenant, expiresMs, isLocal, changedAt };
-    return new TokenGrant({ ...facts, hasTenants: hasTenants(tables) }, rules, this.nowMs);
+    return new TokenGrant({ ...facts, hasTenants: hasTenants(tables) }, rules, this.nowMs, this.options.noteLacks);
   }
 
   private withoutEntry(tables: ReadTables, secret: string, name: string): TokenGrant {
@@ -311,7 +319,7 @@ export class TokenResolver implements AccessControl {
       return new TokenGrant({ ...facts, accessor: SERVER_ACCESSOR }, SERVER_RULES, this.nowMs);
     // Until the first leader has created it.
     if (secret === ANONYMOUS_SECRET)
-      return new TokenGrant({ ...facts, accessor: ANONYMOUS_ACCESSOR }, this.rules.of(tables, {}), this.nowMs);
+      return new TokenGrant({ ...facts, accessor: ANONYMOUS_ACCESSOR }, this.rules.of(tables, {}), this.nowMs, this.options.noteLacks);
     this.options.unknown?.(secret);
     throw unknownToken(this.options.isSecondary || tables.settings.get(BOOTSTRAP_SETTING) !== undefined);
   }

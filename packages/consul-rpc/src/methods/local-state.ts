@@ -3,6 +3,7 @@ import {
   createPipeline,
   Deadlines,
   hasHiddenRows,
+  lacksIn,
   LINEARIZABLE,
   LOCAL,
   readOwnRows,
@@ -115,12 +116,12 @@ export class LocalState {
     const { clock } = this.parts;
     const waitMs = Math.min(options.MaxQueryTime / 1e6 || WAIT_MS, WAIT_MS_MAX);
     const untilMs = clock.monotonicMs() + waitMs;
-    const evaluated: DirectQuery<Evaluated<T> & { readonly guard: TokenGuard }>['evaluate'] = (tables, read) => ({
-      ...query(tables, read.grant),
-      freshness: read.freshness,
-      guard: this.pipeline.guards.of(read),
-      isFiltered: hasHiddenRows(tables),
-    });
+    const evaluated: DirectQuery<Evaluated<T> & { readonly guard: TokenGuard }>['evaluate'] = (tables, read) => {
+      const found = query(tables, read.grant);
+      read.grant.noteLacks?.(lacksIn(tables));
+      const guard = this.pipeline.guards.of(read);
+      return { ...found, freshness: read.freshness, guard, isFiltered: hasHiddenRows(tables) };
+    };
     let result = await this.evaluate(options.Token, evaluated, options.AllowStale ? STALE : LINEARIZABLE);
     const LastContact = result.freshness.lastContactMs * 1e6;
     for (;;) {

@@ -9,6 +9,7 @@ import {
 } from '@tribune/protocol';
 import { isQualified, type StoredName } from '@tribune/tenancy';
 import { WHOLE_CATALOG, type CatalogMirror, type Lookup } from './catalog-reader';
+import { HiddenNames } from './hidden-names';
 import { Nodes } from './nodes';
 import { ServiceNames } from './service-names';
 import { TokenStatus } from './token-status';
@@ -29,6 +30,8 @@ export class FullMirror implements CatalogMirror {
   private readonly names: ServiceNames;
   private readonly nodesFirst = new FirstSnapshot();
   private readonly namesFirst = new FirstSnapshot();
+  private readonly hiddenNodes: HiddenNames;
+  private readonly hiddenServices: HiddenNames;
   private readonly pool: WatchPool;
   private readonly token: TokenStatus;
   /** The lists that have had no snapshot since the token was rejected. Until their next attempt, names are watched on demand. */
@@ -47,6 +50,8 @@ export class FullMirror implements CatalogMirror {
     private readonly changed: (dependency: string) => void,
   ) {
     this.token = new TokenStatus(collaborators.logger);
+    this.hiddenNodes = new HiddenNames(collaborators.clock);
+    this.hiddenServices = new HiddenNames(collaborators.clock);
     this.nodes = new Nodes((key) => changed(`node/${key}`));
     this.names = new ServiceNames((key) => changed(`service/${key}`));
     const received = (name: string): void => {
@@ -94,7 +99,9 @@ export class FullMirror implements CatalogMirror {
     }
     if (!this.has(this.nodesFirst)) return this.await(this.nodesFirst);
     const sources = [{ dependency: `node/${name.toLowerCase()}` }];
-    return { kind: 'known', value: this.nodes.get(name), sources };
+    const value = this.nodes.get(name);
+    if (!value) this.hiddenNodes.missed(() => this.collaborators.catalog.listNodes({ node: name, consistency: 'stale' }));
+    return { kind: 'known', value, sources };
   }
 
   isAboveNode(name: string): Lookup<boolean> {
@@ -111,6 +118,7 @@ export class FullMirror implements CatalogMirror {
     if (this.denied.has(this.namesFirst)) return this.lookup(name, false);
     if (!this.has(this.namesFirst)) return this.await(this.namesFirst);
     if (isQualified(name) || this.names.has(name)) return this.lookup(name, false);
+    this.hiddenServices.missed(() => this.collaborators.catalog.instances({ service: name, consistency: 'stale' }));
     return { kind: 'known', value: undefined, sources: [{ dependency: `service/${name.toLowerCase()}` }] };
   }
 
@@ -140,6 +148,7 @@ export class FullMirror implements CatalogMirror {
       open: (from, abort) => catalog.watchNodes(from, abort),
       apply: (event) => {
         this.nodes.apply(event);
+        this.hiddenNodes.areLikely = Boolean(event.missingPermission);
         this.received(this.nodesFirst);
       },
       disconnected: () => this.interrupt(this.nodesFirst),
@@ -150,6 +159,7 @@ export class FullMirror implements CatalogMirror {
       open: (from, abort) => catalog.watchServices(from, abort),
       apply: (event) => {
         this.names.apply(event);
+        this.hiddenServices.areLikely = Boolean(event.missingPermission);
         this.received(this.namesFirst);
       },
       disconnected: () => this.interrupt(this.namesFirst),

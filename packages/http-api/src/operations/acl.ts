@@ -12,9 +12,24 @@ import {
   templateVariables,
   tokenRecord,
 } from '../records/acl';
-import { aclModeRequest, authorizationRequests, bootstrapRequest } from '../requests/acl';
+import { aclModeRequest, authorizationRequests, bootstrapRequest, denialReports } from '../requests/acl';
 
 const token = tokenRecord.printedSchema();
+const denial = schema.object(
+  {
+    AccessorID: schema.string,
+    Description: schema.described('Of the token', schema.string),
+    Time: schema.described('Of the latest such request', schema.time),
+    Effect: schema.described('A filtered request succeeds without some rows', schema.oneOf('denied', 'filtered')),
+    Resource: schema.string,
+    Permission: schema.string,
+  },
+  {
+    Name: schema.described('Absent if the caller may not read the object', schema.string),
+    Rule: schema.described("What would allow it in one of the token's policies. Absent with `Name`", schema.string),
+    DeniedBy: schema.described('The policy whose `deny` rule decides', schema.string),
+  },
+);
 /** With `?last-use` or `?unused-for`. */
 const uses = {
   LastUse: schema.described(
@@ -247,6 +262,27 @@ export const acl = operations(COMMON, {
         ),
       ),
     ),
+  },
+  'GET /v1/acl/denials': {
+    answeredBy: 'servers',
+    tenancy: 'none',
+    summary: 'The permissions that tokens have recently lacked and still lack, for the tokens that the caller may read',
+    needs: ['acl:read'],
+    query: ['dc', parameter('accessor', 'Only this token'), parameter('local', 'Only at the responding server', flag)],
+    answer: json(
+      schema.object({
+        Denials: schema.described('The newest first', schema.list(denial)),
+        Truncated: schema.described('Older ones are left out', schema.boolean),
+        ServersMissing: schema.described('Servers that did not respond, or have an older version', schema.integer),
+      }),
+    ),
+  },
+  'POST /v1/internal/acl/denials': {
+    tenancy: 'none',
+    limitedAs: 'none',
+    hasHistory: false,
+    summary: 'A client agent reports permissions that the token of the request has lacked there. At most 32',
+    body: json(denialReports.schema()),
   },
   'GET /v1/acl/explain': {
     summary: 'Whether a token may do something, and which rule decides',

@@ -1,5 +1,5 @@
 import { owner } from '../records/acl';
-import { list, record, text } from '../type';
+import { flag, list, record, text } from '../type';
 
 export const bootstrapRequest = record(
   'BootstrapRequest',
@@ -12,4 +12,17 @@ export const aclModeRequest = record('AclModeRequest', { Mode: text });
 /** `Segment` is the name of what is asked about, such as a key. */
 export const authorizationRequests = list(
   record('ACLAuthorizationRequest', { Resource: text, Segment: text, Access: text, ...owner }),
+);
+
+/** `Name` is the start of all the names that were needed if `Prefix` is true. */
+export const denialReports = list(
+  record('ACLDenialReport', {
+    Resource: text,
+    Permission: text,
+    Name: text,
+    Partition: text,
+    Namespace: text,
+    Prefix: flag,
+    Filtered: flag,
+  }),
 );

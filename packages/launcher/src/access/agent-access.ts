@@ -5,10 +5,10 @@ import { LEADERLESS_MS, type LinkState, type StateApi } from '@tribune/protocol'
 import type { Permits, StoredAnswers } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
 import type { CompositionInput } from '../composition/composition';
-import { RemoteAccess } from './remote-access';
+import { RemoteAccess, type RemoteAccessCollaborators } from './remote-access';
 import { askForToken } from './token-question';
 
-interface LinkParts {
+interface LinkParts extends Required<Pick<RemoteAccessCollaborators, 'noteLacks'>> {
   readonly servers: Agent;
   readonly linkState: LinkState;
   readonly state: Pick<StateApi, 'readFence'>;
@@ -24,7 +24,7 @@ const CATCH_UP_MS = 2_000;
 /** Resolves the tokens of a client agent's own routes. Without ACLs, the agent only passes tokens on, as in Consul. */
 export function agentAccess(
   { config, ports, tokens }: CompositionInput,
-  { servers, linkState, state, view }: LinkParts,
+  { servers, linkState, state, view, noteLacks }: LinkParts,
 ): AccessControl | undefined {
   const { accessControl, datacenter, nodeName } = config;
   if (!accessControl.isEnabled) return undefined;
@@ -65,6 +65,7 @@ export function agentAccess(
     isCutOff,
     lacksLeader,
     catchUp,
+    noteLacks,
   });
   return withRecoveryToken(access, tokens, nodeName);
 }

@@ -7,6 +7,7 @@ import {
   type AccessControl,
   type Authorizer,
   type Grant,
+  type Lack,
   type PolicyText,
 } from '@tribune/acl';
 import type { AccessControlConfig } from '@tribune/config';
@@ -43,6 +44,8 @@ export interface RemoteAccessCollaborators {
   readonly heardMs?: () => number;
   /** Brings the agent's replica up to date, or gives up after a short time. Never rejects. @default nothing */
   readonly catchUp?: () => Promise<unknown>;
+  /** Is told of the permissions that a token did not have for a request. */
+  readonly noteLacks?: (secret: string, lacks: readonly Lack[]) => void;
   readonly clock: Clock;
   readonly logger: Logger;
 }
@@ -179,7 +182,7 @@ export class RemoteAccess implements AccessControl {
   }
 
   private grantOf(secret: string, { accessor, expiresMs, tenant, hasTenants, policies }: KnownToken): KnownGrant {
-    const { clock, follow } = this.collaborators;
+    const { clock, follow, noteLacks } = this.collaborators;
     const untilMs = clock.monotonicMs() + this.config.tokenTtlMs;
     let followed: Pick<Grant, 'isCurrent'> | undefined;
     // The request does not wait for this, and `token_ttl` covers a failure.
@@ -192,6 +195,7 @@ export class RemoteAccess implements AccessControl {
       tenant,
       hasTenants,
       authorizer: this.authorizer(policies, this.defaultPolicy),
+      noteLacks: (lacks) => noteLacks?.(secret, lacks),
       get isCurrent() {
         return clock.monotonicMs() < untilMs && !this.hasExpired && followed?.isCurrent !== false;
       },

@@ -1,4 +1,4 @@
-import { CATCHING_UP, NO_ACCESS_CONTROL, serverSecret, TokenResolver, withRecoveryToken } from '@tribune/acl';
+import { CATCHING_UP, NO_ACCESS_CONTROL, noteDenialsIn, serverSecret, TokenResolver, withRecoveryToken } from '@tribune/acl';
 import {
   addRelay,
   connectAgent,
@@ -99,8 +99,9 @@ export function raftCoreElsewhere(input: CompositionInput): StatePiece {
   const requireCurrent = (acceptsOutage: boolean): void => {
     if (!view.hasCaughtUp && !acceptsOutage) throw unavailable(CATCHING_UP);
   };
+  const nowMs = (): number => ports.clock.wallMs();
   const access = accessControl.isEnabled
-    ? new TokenResolver(view, { ...rules, requireCurrent }, () => ports.clock.wallMs())
+    ? new TokenResolver(view, { ...rules, requireCurrent, noteLacks: noteDenialsIn(ports.metrics, nowMs) }, nowMs)
     : NO_ACCESS_CONTROL;
   const tables = {
     isCurrent: () =>

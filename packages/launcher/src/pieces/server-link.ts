@@ -11,6 +11,7 @@ import {
 import { createReplica } from '@tribune/replica';
 import { AgentFeed } from '../access/agent-feed';
 import { agentAccess } from '../access/agent-access';
+import { DenialReports } from '../access/denial-reports';
 import { dnsTokenOf } from '../composition/agent-token-store';
 import { saveClusters } from '../host/cluster-file';
 import { pingSlackOf } from '../options/ping-slack';
@@ -57,7 +58,10 @@ export function serverLink(input: CompositionInput, membership: MembershipApi): 
   const answering = connectAnsweringServers({ ...toServers, logger: ports.logger.child('tunnel') });
   const feed = new AgentFeed(state, tokens, { ...ports, logger: ports.logger.child('acl') });
   const { isEnabled, defaultPolicy, downPolicy, tokenTtlMs } = config.accessControl;
+  const denials = new DenialReports(answering.agent, ports.clock);
+  const { noteLacks } = denials;
   const clientTokens = {
+    noteLacks,
     defaultPolicy: isEnabled ? defaultPolicy : NO_ACLS,
     offlineMs: isEnabled && downPolicy === 'deny' ? tokenTtlMs : Infinity,
   };
@@ -91,7 +95,7 @@ export function serverLink(input: CompositionInput, membership: MembershipApi): 
   const data = { state, journal, authority, view, isViewPartial: () => servers.hasAccessControl };
   const proxies = new ProxyRoute(link);
   const xds = clientXds(input, proxies.relay, view);
-  const access = agentAccess(input, { servers: answering.agent, linkState: link.state, state, view });
+  const access = agentAccess(input, { servers: answering.agent, linkState: link.state, state, view, noteLacks });
   const answers = { servers: answering.agent, publicApi: answering.publicApi, access, ways: link.ways };
   const isGateway = config.pieces.here.join() === 'dns-gateway';
   const serverCount = (): number => servers.addresses().length;
@@ -124,7 +128,7 @@ export function serverLink(input: CompositionInput, membership: MembershipApi): 
     },
     transferLeadership: async () => ({ ok: false, reason: 'this agent is no server' }),
     close() {
-      for (const client of [link, state, answering, xds, proxies]) client.close();
+      for (const client of [denials, link, state, answering, xds, proxies]) client.close();
     },
   };
 }

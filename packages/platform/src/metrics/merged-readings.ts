@@ -4,7 +4,7 @@ type Value = MetricReading['values'][number];
 
 /** What each process says about the same thing: the largest counts, not the sum. */
 const SAME =
-  /^(process_start_time_seconds|tribune_(info|event_loop_lag_seconds|replica_(revision|connected)|host_.*|launcher_certificate_.*|client_limited_timestamp_seconds))$/;
+  /^(process_start_time_seconds|tribune_(info|event_loop_lag_seconds|replica_(revision|connected)|host_.*|launcher_certificate_.*|client_limited_timestamp_seconds|acl_denial_timestamp_ms))$/;
 
 /** One reading for each metric, from those of several processes: what they have counted and what they hold is added up. */
 export function mergedReadings(processes: readonly (readonly MetricReading[])[]): readonly MetricReading[] {

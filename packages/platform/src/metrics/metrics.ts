@@ -22,6 +22,7 @@ export class Metrics {
   readonly registry = new Registry();
   private wide: ((names?: readonly string[]) => Promise<readonly MetricReading[]>) | undefined;
   private elsewhere: OtherPrograms | undefined;
+  private readonly unlistedValues = new Map<string, () => MetricReading['values']>();
 
   counter<L extends string = never>(name: string, help: string, labelNames: readonly L[] = []): Counter<L> {
     return this.existing<Counter<L>>(name) ?? new Counter({ name, help, labelNames, registers: [this.registry] });
@@ -48,6 +49,11 @@ export class Metrics {
       for (const [labels, each] of value) gauge.set(labels, each);
     };
     Object.assign(gauge, { collect });
+  }
+
+  /** A gauge that is read only by its name. No list of all metrics has it, so its labels may be confidential. */
+  unlisted(name: string, read: () => MetricReading['values']): void {
+    this.unlistedValues.set(name, read);
   }
 
   /** Counters that are kept elsewhere, and read when somebody asks. */
@@ -125,7 +131,9 @@ export class Metrics {
   async readOwn(names?: readonly string[]): Promise<readonly MetricReading[]> {
     if (!names) return (await this.registry.getMetricsAsJSON()) as unknown as readonly MetricReading[];
     const known = names.flatMap((name) => this.registry.getSingleMetric(name) ?? []);
-    return (await Promise.all(known.map((metric) => metric.get()))) as unknown as readonly MetricReading[];
+    const listed = (await Promise.all(known.map((metric) => metric.get()))) as unknown as readonly MetricReading[];
+    const unlisted = [...this.unlistedValues].filter(([name]) => names.includes(name));
+    return [...listed, ...unlisted.map(([name, read]) => ({ name, type: 'gauge', values: read() }))];
   }
 
   /** The Prometheus text exposition, of all metrics or of those that `isShown` accepts. */

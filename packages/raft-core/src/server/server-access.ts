@@ -1,4 +1,4 @@
-import { CATCHING_UP, NO_ACCESS_CONTROL, type LocalAccessControl } from '@tribune/acl';
+import { CATCHING_UP, NO_ACCESS_CONTROL, noteDenialsIn, type LocalAccessControl } from '@tribune/acl';
 import { unavailable } from '@tribune/protocol';
 import type { View } from '@tribune/state-store';
 import type { RaftServerCollaborators, RaftServerOptions } from './options';
@@ -28,6 +28,7 @@ export function serverAccess(
     datacenter,
     isSecondary: primaryDatacenter !== datacenter,
     unknown: (secret: string) => void findToken?.(secret),
+    noteLacks: noteDenialsIn(metrics, () => clock.wallMs()),
     requireCurrent: (acceptsOutage: boolean): void => {
       if (!canCheckTokens() && !(acceptsOutage && isInOutage())) throw unavailable(CATCHING_UP);
     },

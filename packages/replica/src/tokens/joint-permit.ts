@@ -1,3 +1,4 @@
+import type { Lack } from '@tribune/acl';
 import type { Permit } from './permit';
 import type { Permits } from './permits';
 
@@ -37,6 +38,10 @@ class JointPermit implements Permit {
 
   get isCounted(): boolean {
     return this.permits.some(({ isCounted }) => isCounted);
+  }
+
+  noteLacks(lacks: readonly Lack[]): void {
+    this.permits[0]!.noteLacks?.(lacks);
   }
 
   hold(ended: () => void): () => void {

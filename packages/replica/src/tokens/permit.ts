@@ -1,4 +1,4 @@
-import type { Authorizer, DecodedTerms, Grant } from '@tribune/acl';
+import type { Authorizer, DecodedTerms, Grant, Lack } from '@tribune/acl';
 import type { Sender, Topic } from '@tribune/protocol';
 
 /** What the server has allowed a token on this agent: to be resolved here, or to read one topic here. */
@@ -68,6 +68,7 @@ export class TokenLease extends Lease {
     readonly place: Sender,
     /** Whether a token with this expiry may be used now. */
     private readonly isUsable: (expiresMs: number) => boolean,
+    readonly noteLacks: (lacks: readonly Lack[]) => void,
   ) {
     super(id);
   }
@@ -121,6 +122,10 @@ export class TopicLease extends Lease {
   get isTokenCurrent(): boolean {
     return this.token.isTokenCurrent;
   }
+
+  noteLacks(lacks: readonly Lack[]): void {
+    this.token.noteLacks(lacks);
+  }
 }
 
 /**
@@ -157,5 +162,9 @@ export class BorrowedPermit implements Permit {
 
   hold(ended: () => void): () => void {
     return this.lender.hold(ended);
+  }
+
+  noteLacks(lacks: readonly Lack[]): void {
+    this.token.noteLacks(lacks);
   }
 }

@@ -1,4 +1,4 @@
-import { canReadTopicName, decodeTerms, UNLIMITED, type DecodedTerms } from '@tribune/acl';
+import { canReadTopicName, decodeTerms, UNLIMITED, type DecodedTerms, type Lack } from '@tribune/acl';
 import { BoundedMap, declareSize, type Clock } from '@tribune/platform';
 import { NO_ACLS, type FeedEvent, type FeedRequest, type Topic } from '@tribune/protocol';
 import { topicKey, type Replica } from '@tribune/state-store';
@@ -15,6 +15,8 @@ export interface TokenOptions {
   readonly defaultPolicy: string;
   /** Without a server, permits stay valid for this long. */
   readonly offlineMs: number;
+  /** Is told of the permissions that a token did not have for a request that this agent has answered. */
+  readonly noteLacks?: (secret: string, lacks: readonly Lack[]) => void;
 }
 
 export interface TokenFeed {
@@ -290,7 +292,7 @@ export class TokenTopics implements Permits {
 
   private askForToken(secret: string, { origin: { node, address } }: Applicant): TokenLease | undefined {
     if (secret.length > SECRET_LENGTH_MAX || !this.mayAsk(refusalKey(secret))) return undefined;
-    const lease = new TokenLease(this.nextId(), secret, { node, address }, this.isUsable);
+    const lease = new TokenLease(this.nextId(), secret, { node, address }, this.isUsable, (lacks) => this.options.noteLacks?.(secret, lacks));
     this.tokens.set(secret, lease);
     this.leases.set(lease.id, lease);
     this.send(lease);

@@ -4,6 +4,7 @@ import { AclWrites } from './acl-writes';
 import { BootstrapController } from './bootstrap.controller';
 import { BootstrapService } from './bootstrap.service';
 import { DecisionController } from './decision.controller';
+import { DenialsController } from './denials.controller';
 import { AuthMethodController } from './login/auth-method.controller';
 import { Verifiers } from './login/auth-methods';
 import { BindingRuleController } from './login/binding-rule.controller';
@@ -23,6 +24,7 @@ export const aclArea: ModuleMetadata = {
     BindingRuleController,
     BootstrapController,
     DecisionController,
+    DenialsController,
     LoginController,
     ModeController,
     PolicyController,

@@ -1,5 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { enforceEnvoyCode, may, toRead, toWrite, type AccessControl, type Requirement } from '@tribune/acl';
+import { enforceEnvoyCode, lacksAmong, may, toRead, toWrite, type AccessControl, type Requirement } from '@tribune/acl';
 import {
   embeddedCheckIds,
   maintainedInstance,
@@ -186,5 +186,6 @@ export async function visible<T>(
   const { authorizer } = grant;
   if (authorizer.isUnlimited) return { rows: all, headers: [] };
   const rows = all.filter((row) => may(authorizer, neededFor(row)));
+  if (rows.length < all.length) grant.noteLacks?.(lacksAmong(authorizer, all.map(neededFor)));
   return { rows, headers: rows.length < all.length && isToldOfHidden(grant) ? HIDDEN_ROWS : [] };
 }

@@ -1,5 +1,5 @@
 /** Checks that configuration entries fit each other, without telling a token about the entries that it may not read. */
-import { AccessError, canReadEntry, enforceEntry, type Authorizer } from '@tribune/acl';
+import { AccessError, canReadEntry, enforceEntry, onTrial, type Authorizer } from '@tribune/acl';
 import { entryOf, inconsistency, type Entries, type Entry, type Kind } from '@tribune/config-entry';
 import { StoredEntries } from '@tribune/config-entry/stored-entries';
 import type { EntryRow } from '@tribune/state-store';
@@ -47,7 +47,7 @@ export class EntryFit {
     const { surroundings, stored } = this.draft;
     if (surroundings.grant.authorizer.isUnlimited) return true;
     try {
-      enforceEntry(surroundings.grant, (after as EntryRow | undefined) ?? id, stored.tables);
+      enforceEntry(onTrial(surroundings.grant), (after as EntryRow | undefined) ?? id, stored.tables);
       return true;
     } catch (error) {
       if (error instanceof AccessError) return false;

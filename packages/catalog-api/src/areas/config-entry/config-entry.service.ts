@@ -1,5 +1,5 @@
 import { Injectable } from '@nestjs/common';
-import { canReadEntry, enforceEntryRead, type Grant } from '@tribune/acl';
+import { canReadEntry, lacksForEntries, enforceEntryRead, type Grant } from '@tribune/acl';
 import { KIND_NAMES, kindNamed, listedScope, readEntry, textOf, type Entry, type Kind } from '@tribune/config-entry';
 import { entriesIndex, ENTRY_WATCHES, entryJson, type StoredEntries } from '@tribune/config-entry/stored-entries';
 import { chain } from '@tribune/pipeline';
@@ -45,6 +45,7 @@ export class ConfigEntryService {
       index: entriesIndex(tables),
       watch: ENTRY_WATCHES,
       isFiltered: () => rows.length < all.length,
+      lacks: () => lacksForEntries(grant.authorizer, all),
       content: filter
         ? { kind: 'deferred', make: (run) => chain(filter.select(rows, entryJson, run), toList) }
         : toList(rows),

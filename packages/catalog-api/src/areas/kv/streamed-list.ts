@@ -1,7 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { missingFor } from '@tribune/acl';
 import type { KvEntry } from '@tribune/model';
-import { hasHiddenRows, rowsFor, type DirectQuery, type GrantedRead } from '@tribune/pipeline';
+import { hasHiddenRows, lacksIn, rowsFor, type DirectQuery, type GrantedRead } from '@tribune/pipeline';
 import { declareSize, noteBuffer } from '@tribune/platform';
 import { coversKey, frozenTables, spansNamespaces, type ReadTables, type View } from '@tribune/state-store';
 import type { StoredName } from '@tribune/tenancy';
@@ -64,6 +64,7 @@ async function visibleEntries(
     examined = 0;
     await new Promise(setImmediate);
   }
+  read.grant.noteLacks?.(lacksIn(visible));
   return { entries, hasHidden: hasUnlisted || hasHiddenRows(visible) };
 }
 

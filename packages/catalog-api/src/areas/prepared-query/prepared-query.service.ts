@@ -269,6 +269,7 @@ export class PreparedQueryService {
       const selectIn = (rows: ReadTables) => executeQuery(rows, service, random, { connect, service: name });
       const visible = selectIn(tables);
       const isFiltered = tables instanceof VisibleTables && tables.hasHidden && selectIn(own).length > visible.length;
+      if (isFiltered) grant.noteLacks?.(tables.lacks);
       return { near, isFiltered, instances: await this.sorted(tables, visible, near) };
     });
     const { near, instances, isFiltered } = await value;

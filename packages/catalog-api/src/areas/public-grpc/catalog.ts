@@ -57,10 +57,11 @@ import { kindProjection } from '../../watch/projections/instances';
 import { nodeProjection } from '../../watch/projections/nodes';
 import type { Projection } from '../../watch/projections/projection';
 import { serviceNameProjection } from '../../watch/projections/service-names';
+import { needsOf } from '../../watch/watch-lacks';
 import { instancesOf } from '../health/instances';
 import { withApiErrors } from './api-errors';
 import type { List, RowKind } from './pages';
-import type { PublicState } from './public-state';
+import type { Coverage, PublicState } from './public-state';
 import { checkDeregistration, registerCommand } from './registration';
 import { INSTANCES, NODES, SERVICES } from './row-kinds';
 import { meantCheckId } from '../catalog/registration-tenant';
@@ -240,7 +241,7 @@ export class PublicCatalog implements CatalogApi {
     yield* this.collaborators.state.watch(
       watchName(service, { connect, kind, tenant }),
       project,
-      kind ? missingAmong('services', tenant) : missingOf(service),
+      kind ? this.coverageOf('services', tenant) : { findMissing: missingOf(service), needs: needsOf.service(service) },
       { ...options, tenant: kind ? tenant : tenantOf(service) },
       signal,
     );
@@ -253,7 +254,7 @@ export class PublicCatalog implements CatalogApi {
     yield* this.collaborators.state.watch(
       qualify(tenant, 'service-names'),
       (rules) => serviceNameProjection(rules, tenant),
-      missingAmong('services', tenant),
+      this.coverageOf('services', tenant),
       { ...options, tenant },
       signal,
     );
@@ -264,15 +265,23 @@ export class PublicCatalog implements CatalogApi {
     signal: AbortSignal,
   ): Watch<NodesWatchEvent> {
     const name = node === undefined ? inPartition(tenant.partition, 'node-rows') : `node-row/${node.toLowerCase()}`;
-    const findMissing: FindMissing =
-      node === undefined ? missingAmong('nodes', tenant) : ({ authorizer }) => missingFor.node(authorizer, node);
+    const coverage: Coverage =
+      node === undefined
+        ? this.coverageOf('nodes', tenant)
+        : { findMissing: ({ authorizer }) => missingFor.node(authorizer, node), needs: needsOf.node(node) };
     yield* this.collaborators.state.watch(
       name,
       (rules) => nodeProjection(rules, node, tenant),
-      findMissing,
+      coverage,
       options,
       signal,
     );
+  }
+
+  /** A DNS gateway watches whole lists for its own sake, so what they hide from it is no denial. */
+  private coverageOf(rows: 'services' | 'nodes', tenant: Tenant): Coverage {
+    const needs = this.collaborators.state.isForGateway ? undefined : needsOf[rows](tenant);
+    return { findMissing: missingAmong(rows, tenant), needs };
   }
 
   private async imported(query: InstancesQuery, peer: string): Promise<Revisioned<readonly CheckServiceNode[]>> {

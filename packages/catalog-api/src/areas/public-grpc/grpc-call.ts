@@ -18,6 +18,7 @@ export interface DecodedCall {
   readonly reach: KnownReach;
   readonly isRead: boolean;
   readonly isWait?: boolean | undefined;
+  readonly isGateway?: boolean | undefined;
   readonly datacenter: string;
   readonly caller: Caller;
   readonly demand: Demand;
@@ -88,6 +89,10 @@ export class GrpcCall implements Operation {
 
   get isWait(): boolean {
     return this.decoded.isWait === true;
+  }
+
+  get isGateway(): boolean {
+    return this.decoded.isGateway === true;
   }
 
   get demand(): Demand {

@@ -65,6 +65,7 @@ export function pipedApi<Api>(methods: Methods<Api>, sources: Sources<Api>, clie
       reach: sender.isComponent ? { ...method.reach, limitedAs: 'none' } : method.reach,
       isRead: method.isRead,
       isWait: method.isWait,
+      isGateway,
       datacenter: method.place?.(...args)?.datacenter ?? '',
       caller: new Caller(client.token(), method.isRead ? readers : parts.access, origin),
       named,

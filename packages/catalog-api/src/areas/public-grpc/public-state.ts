@@ -1,6 +1,7 @@
 import { mayResumeKeys, missingFor, type Authorizer, type Grant, type Requirement } from '@tribune/acl';
 import {
   hasHiddenRows,
+  lacksIn,
   LINEARIZABLE,
   LOCAL,
   rowsFor,
@@ -30,6 +31,7 @@ import { DEFAULT_TENANT, tenantOf, type StoredName } from '@tribune/tenancy';
 import { isToldOfHidden, type FindMissing } from '../../http/answers/read-access';
 import { watcherOf } from '../kv/watchers/watching-clients';
 import type { Projection } from '../../watch/projections/projection';
+import { needsOf, noteWatch, type Needs } from '../../watch/watch-lacks';
 import { watchSubject } from '../../watch/watch-subject';
 import { stagedTopics } from '../../watch/projections/keys';
 import { stagedAt, watchedKeys } from '../../watch/watched-keys';
@@ -48,12 +50,17 @@ export interface PublicStateCollaborators {
   readonly deadlines: Deadlines;
 }
 
-interface Followed<Item, Key> {
+/** Says what a token can lack for a watch. */
+export interface Coverage {
+  readonly findMissing: FindMissing;
+  readonly needs: Needs | undefined;
+}
+
+interface Followed<Item, Key> extends Coverage {
   open(grant: Grant): Watched<Subject<Item, Key>> | Promise<Watched<Subject<Item, Key>>>;
   /** What the keys begin with, if it is about keys. */
   readonly keys?: StoredName;
   readonly requires?: Requirement;
-  readonly findMissing: FindMissing;
 }
 
 /** What a list covers. */
@@ -70,6 +77,10 @@ export class PublicState {
 
   get caller(): Caller {
     return this.call.caller;
+  }
+
+  get isForGateway(): boolean {
+    return this.call.isGateway;
   }
 
   /** The query runs on the rows that the token may read. With a tenant, its lists have only the rows of that tenant. */
@@ -164,6 +175,7 @@ export class PublicState {
     const evaluate: DirectQuery<Revisioned<T>>['evaluate'] = (current, read) => {
       const tables = past ? rowsFor(read)(past) : current;
       const [revision, value] = [view.revision, query(tables, read.grant)];
+      read.grant.noteLacks?.(lacksIn(tables));
       const missingPermission = findMissing?.(read.grant);
       const result = missingPermission ? { revision, value, missingPermission } : { revision, value };
       return hasHiddenRows(tables) && isToldOfHidden(read.grant) ? { ...result, isFiltered: true } : result;
@@ -188,13 +200,13 @@ export class PublicState {
   watch<Item, Key>(
     name: string,
     project: (rules: Authorizer, grant: Grant) => Projection<Item, Key>,
-    findMissing: FindMissing,
+    coverage: Coverage,
     options: WatchOptions & InTenant,
     signal: AbortSignal,
   ): AsyncGenerator<WatchEvent<Item, Key>> {
     const { watches } = this.collaborators;
     return this.follow(
-      { open: (grant) => watches.rows(name, grant.authorizer, (rules) => project(rules, grant)), findMissing },
+      { open: (grant) => watches.rows(name, grant.authorizer, (rules) => project(rules, grant)), ...coverage },
       options,
       signal,
     );
@@ -212,7 +224,8 @@ export class PublicState {
     const open = ({ accessor, authorizer }: Grant) =>
       watchedKeys(watches, prefix, authorizer, { node, address, accessor }, exact);
     const findMissing: FindMissing = ({ authorizer }) => missingFor[exact ? 'key' : 'keys'](authorizer, prefix);
-    return this.follow({ open, keys: prefix, requires, findMissing }, { ...options, tenant: tenantOf(prefix) }, signal);
+    const needs = needsOf[exact ? 'key' : 'keys'](prefix);
+    return this.follow({ open, keys: prefix, requires, findMissing, needs }, { ...options, tenant: tenantOf(prefix) }, signal);
   }
 
   private async *follow<Item, Key>(
@@ -248,6 +261,7 @@ export class PublicState {
       const { subject, release } = await withApiErrors(() => followed.open(guard.grant));
       try {
         const missingPermission = followed.findMissing(guard.grant);
+        if (missingPermission) noteWatch(guard.grant, followed.needs, watches.view.tables);
         if (fromRevision > 0) await subject.recall(fromRevision);
         // One write can wake thousands of watches, so this loop saves them the further generator of `guard.stream`.
         for await (const event of watchSubject(subject, fromRevision, either)) {

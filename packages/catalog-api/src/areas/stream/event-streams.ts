@@ -16,6 +16,7 @@ import { JournalReads } from '../journal/journal-reads';
 import { countWatcher } from '../kv/watchers/watching-clients';
 import type { CatalogApiOptions } from '../../http/options';
 import { CLOCK, LOGGER, OPTIONS, RANDOM, STATE } from '../../http/tokens';
+import { noteWatch } from '../../watch/watch-lacks';
 import { stagedAt } from '../../watch/watched-keys';
 import { Watches } from '../../watch/watches';
 import { Connection, type ConnectionEvents } from './connection';
@@ -160,8 +161,9 @@ export class EventStreams {
 
   private async opened(
     topics: readonly Topic[],
-    { grant: { accessor, authorizer }, caller }: TokenGuard,
+    { grant, caller }: TokenGuard,
   ): Promise<readonly OpenTopic[]> {
+    const { accessor, authorizer } = grant;
     const { watches, journal, clock, logger } = this;
     const parts = { watches, journal, clock, logger };
     const { node, address } = caller.origin;
@@ -178,6 +180,7 @@ export class EventStreams {
       for (const { watched } of opened) watched.release();
       throw refused(error);
     }
+    for (const { topic, missing } of opened) if (missing) noteWatch(grant, topic.needs, watches.view.tables);
     return opened;
   }
 

@@ -33,6 +33,7 @@ import { JournalSubject, type RecordedEvent } from '../../watch/journal-subject'
 import { instanceProjection } from '../../watch/projections/instances';
 import { watchedKeys } from '../../watch/watched-keys';
 import { onNodeProjection, type RowOnNode, type RowOnNodeKey } from '../../watch/projections/on-node';
+import { needsOf, type Needs } from '../../watch/watch-lacks';
 import type { Subject } from '../../watch/subject';
 import { nodeSummaries } from './summaries/nodes';
 import { serviceSummaries } from './summaries/services';
@@ -52,6 +53,7 @@ export interface Topic<Item = unknown, Key = unknown> {
   readonly keyPrefix?: StoredName;
   /** Returns the permission that these rules lack for the whole topic. */
   missing?(rules: Authorizer): MissingPermission;
+  readonly needs?: Needs;
   open(collaborators: TopicCollaborators, rules: Authorizer, reader: KeyReader): Opened<Item, Key>;
   /** JSON. */
   rowText(item: Item): string;
@@ -85,10 +87,10 @@ function topicNamed(topic: string, call: Call): Topic {
   const kind = colon < 0 ? topic : topic.slice(0, colon + 1);
   const name = colon < 0 ? '' : topic.slice(colon + 1);
   if (kind === 'services')
-    return { ...summaries(topic, serviceSummaries, call), missing: (rules) => missingFor.services(rules, tenant) };
+    return { ...summaries(topic, serviceSummaries, call), missing: (rules) => missingFor.services(rules, tenant), needs: needsOf.services(tenant) };
   if (kind === 'nodes') {
     const missing: Topic['missing'] = (rules) => missingFor.nodes(rules, tenant) ?? missingFor.onNodes(rules, tenant);
-    return { ...summaries(topic, nodeSummaries, call), missing };
+    return { ...summaries(topic, nodeSummaries, call), missing, needs: needsOf.nodes(tenant) };
   }
   if (kind === 'events') return events(call);
   if (kind === 'kv:') return keys(topic, call.qualify(name), hasTenants);
@@ -146,6 +148,7 @@ const keys = (topic: string, prefix: StoredName, hasTenants: boolean): Topic<KvE
   requires: toList.keys(prefix),
   keyPrefix: prefix,
   missing: (rules) => missingFor.keys(rules, prefix),
+  needs: needsOf.keys(prefix),
   open: ({ watches }, rules, reader) => watchedKeys(watches, prefix, rules, reader),
   rowText: (entry) => encodeKvEntry(entry, false, hasTenants),
   keyText: (key) => removedText(tenantOf(prefix), 'Key', key),
@@ -154,6 +157,7 @@ const keys = (topic: string, prefix: StoredName, hasTenants: boolean): Topic<KvE
 const instances = (topic: string, service: StoredName, hasTenants: boolean): Topic<CheckServiceNode, InstanceKey> => ({
   name: topic,
   missing: (rules) => missingFor.instances(rules, service),
+  needs: needsOf.service(service),
   open: ({ watches }, rules) =>
     watches.rows(`service/${service.toLowerCase()}`, rules, (own) => instanceProjection(service, false, own)),
   rowText: (instance) => healthRows.encode(instance, false, hasTenants),
@@ -165,6 +169,7 @@ const MEMBERS = { nodes: 'Node', services: 'Service', checks: 'Check' } as const
 const onNode = (topic: string, node: StoredName, { tenant, hasTenants }: Call): Topic<RowOnNode, RowOnNodeKey> => ({
   name: topic,
   missing: (rules) => missingFor.node(rules, node) ?? missingFor.onNodes(rules, tenant),
+  needs: needsOf.onNode(node, tenant),
   open: ({ watches }, rules) =>
     watches.rows(subjectName(watches, tenant, `on-node/${node.toLowerCase()}`), rules, (own) =>
       onNodeProjection(node, own, tenant),

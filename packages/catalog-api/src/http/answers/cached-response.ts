@@ -1,3 +1,4 @@
+import { NO_LACKS } from '@tribune/acl';
 import type { Freshness } from '@tribune/pipeline';
 import { declareSize } from '@tribune/platform';
 import type { Reply, SharedBody } from '../reply';
@@ -29,6 +30,8 @@ export class CachedResponse implements SharedBody {
     body: string | Buffer,
     /** It lacks rows that the token may not read. */
     readonly isFiltered = false,
+    /** What the token lacks for the first of those rows. */
+    readonly lacks = NO_LACKS,
   ) {
     this.reportedIndex = index;
     this.byteLength = typeof body === 'string' ? Buffer.byteLength(body) : body.length;

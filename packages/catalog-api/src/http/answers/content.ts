@@ -1,3 +1,4 @@
+import type { Lack } from '@tribune/acl';
 import {
   boundIndentedText,
   boundMemberNames,
@@ -46,6 +47,8 @@ export interface Evaluated {
   readonly headers?: readonly string[];
   /** Whether rows are missing that the token may not read; known when the content is encoded. */
   readonly isFiltered?: () => boolean;
+  /** What the token lacks for the first of those rows; known at the same time. @default nothing is known */
+  readonly lacks?: () => readonly Lack[];
 }
 
 export interface Encoded {

@@ -1,6 +1,7 @@
 import type { Grant } from '@tribune/acl';
 import {
   hasHiddenRows,
+  lacksIn,
   rowsFor,
   type CachedQuery,
   type DirectQuery,
@@ -171,5 +172,5 @@ const evaluator =
     const evaluated = evaluate(tables, grant);
     return tables === all || evaluated.isFiltered
       ? evaluated
-      : { ...evaluated, isFiltered: () => hasHiddenRows(tables) };
+      : { ...evaluated, isFiltered: () => hasHiddenRows(tables), lacks: () => lacksIn(tables) };
   };

@@ -27,6 +27,7 @@ export function replyOf(
   { family, cacheable }: { readonly family: Family; readonly cacheable?: boolean },
   ageMs: number,
 ): Reply {
+  if (response.isFiltered) grant.noteLacks?.(response.lacks);
   const consistency = family === 'discovery' ? options.consistency : '';
   const ageS = !options.cached || !cacheable ? undefined : options.isLocal ? Math.floor(ageMs / 1000) : 'MISS';
   const isFiltered = response.isFiltered && !(options.cached && STREAMED.has(route)) && isToldOfHidden(grant);

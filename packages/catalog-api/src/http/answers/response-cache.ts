@@ -231,5 +231,7 @@ const always = (): boolean => true;
 
 export function responseOf(evaluated: Evaluated, encoded: Encoded): CachedResponse {
   const headers = evaluated.headers ? [...encoded.headers, ...evaluated.headers] : encoded.headers;
-  return new CachedResponse(evaluated.index, encoded.status, headers, encoded.body, evaluated.isFiltered?.());
+  const isFiltered = evaluated.isFiltered?.();
+  const lacks = isFiltered ? evaluated.lacks?.() : undefined;
+  return new CachedResponse(evaluated.index, encoded.status, headers, encoded.body, isFiltered, lacks);
 }

@@ -193,6 +193,7 @@ export const acl: Group = {
 
   Find out why a request is denied:
 
+      $ tribune acl denials
       $ tribune acl explain -token-id 986193 key:write app/x`,
   commands: {
     'auth-method': authMethod,
@@ -200,6 +201,10 @@ export const acl: Group = {
     bootstrap: leaf(
       "Bootstrap Consul's ACL system",
       () => (require('./bootstrap') as typeof import('./bootstrap')).aclBootstrap,
+    ),
+    denials: leaf(
+      'Shows what tokens were recently denied, and the rules that would allow it',
+      () => (require('./denials') as typeof import('./denials')).aclDenials,
     ),
     explain: leaf(
       'Explains whether a token may do something, and why',

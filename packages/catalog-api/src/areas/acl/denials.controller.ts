@@ -1,0 +1,105 @@
+import { Controller, Inject } from '@nestjs/common';
+import {
+  AccessError,
+  denialsIn,
+  isMet,
+  lackOf,
+  LACKS_PER_TOKEN_MAX,
+  may,
+  tenantOfEntry,
+  tokenOf,
+  tokenWithAccessor,
+  toRead,
+  type Authorizer,
+  type Grant,
+} from '@tribune/acl';
+import { denialReports } from '@tribune/http-api';
+import { OtherServers } from '@tribune/pipeline/forwarding';
+import type { Metrics } from '@tribune/platform';
+import { badRequest } from '@tribune/platform/http-error';
+import type { View } from '@tribune/state-store';
+import { ANY_NAMESPACE, qualify, tenant, tenantNameProblem, unqualified } from '@tribune/tenancy';
+import type { Call } from '../../http/call';
+import { decodeBytes } from '../../http/decode-body';
+import { empty, json, type Reply } from '../../http/reply';
+import { Serves } from '../../http/route';
+import { METRICS, VIEW } from '../../http/tokens';
+import { AclReads } from './acl-reads';
+import { permissionNamed, resourceNamed } from './decision';
+import { denialJson, newestDenials, type DenialReport, type DenialRow } from './denial.json';
+
+const REPORT_BYTES_MAX = 64 << 10;
+
+/** What tokens have lacked. Each server knows its own denials and those that client agents have reported to it, so all are asked. */
+@Controller()
+export class DenialsController {
+  constructor(
+    private readonly reads: AclReads,
+    private readonly others: OtherServers,
+    @Inject(METRICS) private readonly metrics: Metrics,
+    @Inject(VIEW) private readonly view: View,
+  ) {}
+
+  @Serves('GET /v1/acl/denials')
+  async list({ query, caller }: Call): Promise<Reply> {
+    this.reads.requireEnabled();
+    const reader = await caller.grant();
+    await caller.require(toRead.acl(reader.tenant));
+    const accessor = query.get('accessor');
+    const path = `/v1/acl/denials?local&accessor=${encodeURIComponent(accessor)}`;
+    const asked = query.has('local') ? [] : await this.others.ask(path, caller);
+    const others = (asked as readonly (DenialReport | undefined)[]).filter((one) => one !== undefined);
+    const own = await this.ownRows(accessor, reader.authorizer);
+    const { Denials, Truncated } = newestDenials([...own, ...others.flatMap((one) => one.Denials)]);
+    return json({
+      Denials,
+      Truncated: Truncated || others.some((one) => one.Truncated),
+      ServersMissing: asked.length - others.length,
+    } satisfies DenialReport);
+  }
+
+  /** It needs no permission, because a token can cause each of these denials just as well. */
+  @Serves('POST /v1/internal/acl/denials')
+  async report(call: Call): Promise<Reply> {
+    this.reads.requireEnabled();
+    const grant = await call.caller.grant();
+    const body = await call.body(REPORT_BYTES_MAX);
+    const reports = decodeBytes(call, body, denialReports, true, 'Failed to decode request body: ') ?? [];
+    if (reports.length > LACKS_PER_TOKEN_MAX) throw badRequest(`A report has at most ${LACKS_PER_TOKEN_MAX} denials`);
+    const lacks = reports.map(({ Resource, Permission, Name, Partition, Namespace, Prefix, Filtered }) => {
+      const owner = tenant(Partition, Namespace);
+      const problem = tenantNameProblem(owner.partition) ?? namespaceProblem(owner.namespace);
+      if (problem !== undefined) throw badRequest(`The name of a partition or a namespace ${problem}`);
+      const resource = resourceNamed(Resource, true);
+      const needed = { resource, permission: permissionNamed(Permission, resource), name: qualify(owner, unqualified(Name)) };
+      return lackOf(needed, { isPrefix: Prefix, isFiltered: Filtered });
+    });
+    grant.noteLacks?.(lacks.filter((lack) => !isMet(grant.authorizer, lack)));
+    return empty(200);
+  }
+
+  private async ownRows(accessor: string, reader: Authorizer): Promise<readonly DenialRow[]> {
+    const rows: DenialRow[] = [];
+    for (const [token, denials] of Map.groupBy(await denialsIn(this.metrics), (one) => one.token)) {
+      const isAsked = accessor === '' || accessor.toLowerCase() === token.toLowerCase();
+      const subject = isAsked ? await this.grantOf(token, reader) : undefined;
+      if (subject) rows.push(...denials.flatMap((denial) => denialJson(denial, subject, reader) ?? []));
+    }
+    return rows;
+  }
+
+  /** Returns undefined if the token is gone, or the reader may not know of it. */
+  private async grantOf(accessor: string, reader: Authorizer): Promise<Grant | undefined> {
+    const row = tokenWithAccessor(this.view.tables, accessor);
+    if (!row || !may(reader, toRead.acl(tenantOfEntry(row)))) return undefined;
+    try {
+      return await this.reads.access.resolve(tokenOf(row).SecretID, false);
+    } catch (error) {
+      if (error instanceof AccessError) return undefined;
+      throw error;
+    }
+  }
+}
+
+const namespaceProblem = (name: string): string | undefined =>
+  name === ANY_NAMESPACE ? undefined : tenantNameProblem(name);
