@@ -97,6 +97,7 @@ const SAMPLES: Samples = {
   'PUT /v1/acl/role': { body: { Name: 'new' } },
   'PUT /v1/acl/auth-method': { body: { ...METHOD, Name: 'new' } },
   'POST /v1/internal/acl/authorize': { body: [] },
+  'POST /v1/internal/acl/denials': { body: [] },
   'POST /v1/internal/acl/compare': { body: [] },
   'PUT /v1/agent/service/register': { body: SERVICE },
   'PUT /v1/agent/service/maintenance/{id}': { query: 'enable=false' },

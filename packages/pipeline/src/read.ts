@@ -58,4 +58,5 @@ export function rowsFor(read: GrantedRead): (all: ReadTables) => ReadTables {
 export const hasHiddenRows = (tables: ReadTables): boolean => tables instanceof VisibleTables && tables.hasHidden;
 
 /** Returns what the token lacks for the first of those rows. */
-export const lacksIn = (tables: ReadTables): readonly Lack[] => (tables instanceof VisibleTables ? tables.lacks : NO_LACKS);
+export const lacksIn = (tables: ReadTables): readonly Lack[] =>
+  tables instanceof VisibleTables ? tables.lacks : NO_LACKS;

@@ -2,7 +2,7 @@ import { BoundedMap } from '@tribune/platform';
 import { localName, qualifyLike } from '@tribune/tenancy';
 import { NO_LACKS, type Lack } from './lack';
 
-export const TOKENS_MAX = 256;
+const TOKENS_MAX = 256;
 /** Each token has room of its own, so one that fails all the time displaces nothing of the others. */
 export const LACKS_PER_TOKEN_MAX = 32;
 /** A longer name is kept as a prefix. */
@@ -34,7 +34,7 @@ export class DenialLog {
     if (lacks.length === 0) return NO_LACKS;
     const own = this.tokens.use(token) ?? this.add(token);
     if (own.last === lacks && this.isRecent(own.lastMs, nowMs)) return NO_LACKS;
-    own.last = lacks.some(isLong) ? NO_LACKS : lacks;
+    own.last = lacks.some((lack) => !lack.isFiltered || isLong(lack)) ? NO_LACKS : lacks;
     own.lastMs = nowMs;
     return lacks.map(shortened).filter((lack) => {
       const key = JSON.stringify(lack);

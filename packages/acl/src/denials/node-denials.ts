@@ -13,7 +13,8 @@ export function noteDenialsIn(
   metrics: Metrics,
   nowMs: () => number,
 ): (accessor: string, lacks: readonly Lack[]) => void {
-  const log = logs.getOrInsertComputed(metrics, () => new DenialLog(PRECISION_MS));
+  const log = logs.get(metrics) ?? new DenialLog(PRECISION_MS);
+  logs.set(metrics, log);
   metrics.unlisted(READING, () =>
     log.all().map(({ token, lack, atMs }) => ({ labels: { token, lack: JSON.stringify(lack) }, value: atMs })),
   );

@@ -319,7 +319,12 @@ export class TokenResolver implements AccessControl {
       return new TokenGrant({ ...facts, accessor: SERVER_ACCESSOR }, SERVER_RULES, this.nowMs);
     // Until the first leader has created it.
     if (secret === ANONYMOUS_SECRET)
-      return new TokenGrant({ ...facts, accessor: ANONYMOUS_ACCESSOR }, this.rules.of(tables, {}), this.nowMs, this.options.noteLacks);
+      return new TokenGrant(
+        { ...facts, accessor: ANONYMOUS_ACCESSOR },
+        this.rules.of(tables, {}),
+        this.nowMs,
+        this.options.noteLacks,
+      );
     this.options.unknown?.(secret);
     throw unknownToken(this.options.isSecondary || tables.settings.get(BOOTSTRAP_SETTING) !== undefined);
   }

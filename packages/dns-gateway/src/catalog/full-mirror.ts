@@ -100,7 +100,8 @@ export class FullMirror implements CatalogMirror {
     if (!this.has(this.nodesFirst)) return this.await(this.nodesFirst);
     const sources = [{ dependency: `node/${name.toLowerCase()}` }];
     const value = this.nodes.get(name);
-    if (!value) this.hiddenNodes.missed(() => this.collaborators.catalog.listNodes({ node: name, consistency: 'stale' }));
+    if (!value)
+      this.hiddenNodes.missed(() => this.collaborators.catalog.listNodes({ node: name, consistency: 'stale' }));
     return { kind: 'known', value, sources };
   }
 

@@ -278,6 +278,7 @@ export const acl = operations(COMMON, {
     ),
   },
   'POST /v1/internal/acl/denials': {
+    dc: false,
     tenancy: 'none',
     limitedAs: 'none',
     hasHistory: false,

@@ -348,7 +348,7 @@ const status = operations(COMMON, {
         { Servers: described('Those that have responded', list(object({ ID: string, ...certificates }))) },
         {
           Versions: described('The number of live agents with each version of Tribune', map(integer)),
-          MeshAuthorityExpiresAt: described("Null if the mesh has no CA", nullable(time)),
+          MeshAuthorityExpiresAt: described('Null if the mesh has no CA', nullable(time)),
           LastSnapshotAt: described('Null if none was ever saved', nullable(time)),
           FailingSnapshotChecks: described('Critical checks of the service `consul-snapshot`', integer),
           MissingComponents: integer,

@@ -1,5 +1,5 @@
 import { owner } from '../records/acl';
-import { flag, list, record, text } from '../type';
+import { bool, list, record, text } from '../type';
 
 export const bootstrapRequest = record(
   'BootstrapRequest',
@@ -22,7 +22,7 @@ export const denialReports = list(
     Name: text,
     Partition: text,
     Namespace: text,
-    Prefix: flag,
-    Filtered: flag,
+    Prefix: bool,
+    Filtered: bool,
   }),
 );

@@ -1,4 +1,11 @@
-import { CATCHING_UP, NO_ACCESS_CONTROL, noteDenialsIn, serverSecret, TokenResolver, withRecoveryToken } from '@tribune/acl';
+import {
+  CATCHING_UP,
+  NO_ACCESS_CONTROL,
+  noteDenialsIn,
+  serverSecret,
+  TokenResolver,
+  withRecoveryToken,
+} from '@tribune/acl';
 import {
   addRelay,
   connectAgent,

@@ -292,7 +292,9 @@ export class TokenTopics implements Permits {
 
   private askForToken(secret: string, { origin: { node, address } }: Applicant): TokenLease | undefined {
     if (secret.length > SECRET_LENGTH_MAX || !this.mayAsk(refusalKey(secret))) return undefined;
-    const lease = new TokenLease(this.nextId(), secret, { node, address }, this.isUsable, (lacks) => this.options.noteLacks?.(secret, lacks));
+    const lease = new TokenLease(this.nextId(), secret, { node, address }, this.isUsable, (lacks) =>
+      this.options.noteLacks?.(secret, lacks),
+    );
     this.tokens.set(secret, lease);
     this.leases.set(lease.id, lease);
     this.send(lease);

@@ -74,6 +74,7 @@ const SAMPLES: Partial<Record<OperationName, readonly Sample[]>> = {
     { parts: { name: 'builtin/service' }, body: ({ name }) => ({ Name: name }) },
   ],
   'POST /v1/internal/acl/authorize': [{ body: ({ name }) => [{ Resource: 'key', Segment: name, Access: 'read' }] }],
+  'POST /v1/internal/acl/denials': [{ body: () => [] }],
   'POST /v1/internal/acl/compare': [{ body: ({ name }) => [{ Kind: 'acl-policy', ID: name, Version: '' }] }],
   'OPTIONS /v1/query/{id}': [{}],
   'GET /v1/namespaces': [{ needs: [] }],

@@ -30,8 +30,10 @@ export function denialJson({ lack, atMs }: Denial, subject: Grant, reader: Autho
 
 /** Keeps the newest of equal rows. Those without names are equal, too, so that their number tells nothing. */
 export function newestDenials(rows: readonly DenialRow[]): Pick<DenialReport, 'Denials' | 'Truncated'> {
-  const newest = new Map<string, DenialRow>();
-  for (const row of rows.toSorted((a, b) => Date.parse(b.Time) - Date.parse(a.Time)))
-    newest.getOrInsert(JSON.stringify([row.AccessorID, row.Effect, row.Resource, row.Permission, row.Rule]), row);
-  return { Denials: newest.values().take(ROWS_MAX).toArray(), Truncated: newest.size > ROWS_MAX };
+  const equal = Map.groupBy(
+    rows.toSorted((a, b) => Date.parse(b.Time) - Date.parse(a.Time)),
+    (row) => JSON.stringify([row.AccessorID, row.Effect, row.Resource, row.Permission, row.Rule]),
+  );
+  const newest = [...equal.values()].map(([row]) => row!);
+  return { Denials: newest.slice(0, ROWS_MAX), Truncated: newest.length > ROWS_MAX };
 }

@@ -18,7 +18,7 @@ import { OtherServers } from '@tribune/pipeline/forwarding';
 import type { Metrics } from '@tribune/platform';
 import { badRequest } from '@tribune/platform/http-error';
 import type { View } from '@tribune/state-store';
-import { ANY_NAMESPACE, qualify, tenant, tenantNameProblem, unqualified } from '@tribune/tenancy';
+import { ANY_NAMESPACE, tenant, tenantNameProblem } from '@tribune/tenancy';
 import type { Call } from '../../http/call';
 import { decodeBytes } from '../../http/decode-body';
 import { empty, json, type Reply } from '../../http/reply';
@@ -71,7 +71,7 @@ export class DenialsController {
       const problem = tenantNameProblem(owner.partition) ?? namespaceProblem(owner.namespace);
       if (problem !== undefined) throw badRequest(`The name of a partition or a namespace ${problem}`);
       const resource = resourceNamed(Resource, true);
-      const needed = { resource, permission: permissionNamed(Permission, resource), name: qualify(owner, unqualified(Name)) };
+      const needed = { resource, permission: permissionNamed(Permission, resource), name: call.qualify(Name, owner) };
       return lackOf(needed, { isPrefix: Prefix, isFiltered: Filtered });
     });
     grant.noteLacks?.(lacks.filter((lack) => !isMet(grant.authorizer, lack)));

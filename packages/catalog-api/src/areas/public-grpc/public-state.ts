@@ -225,7 +225,11 @@ export class PublicState {
       watchedKeys(watches, prefix, authorizer, { node, address, accessor }, exact);
     const findMissing: FindMissing = ({ authorizer }) => missingFor[exact ? 'key' : 'keys'](authorizer, prefix);
     const needs = needsOf[exact ? 'key' : 'keys'](prefix);
-    return this.follow({ open, keys: prefix, requires, findMissing, needs }, { ...options, tenant: tenantOf(prefix) }, signal);
+    return this.follow(
+      { open, keys: prefix, requires, findMissing, needs },
+      { ...options, tenant: tenantOf(prefix) },
+      signal,
+    );
   }
 
   private async *follow<Item, Key>(

@@ -159,10 +159,7 @@ export class EventStreams {
     }
   }
 
-  private async opened(
-    topics: readonly Topic[],
-    { grant, caller }: TokenGuard,
-  ): Promise<readonly OpenTopic[]> {
+  private async opened(topics: readonly Topic[], { grant, caller }: TokenGuard): Promise<readonly OpenTopic[]> {
     const { accessor, authorizer } = grant;
     const { watches, journal, clock, logger } = this;
     const parts = { watches, journal, clock, logger };

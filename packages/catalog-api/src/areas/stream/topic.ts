@@ -87,7 +87,11 @@ function topicNamed(topic: string, call: Call): Topic {
   const kind = colon < 0 ? topic : topic.slice(0, colon + 1);
   const name = colon < 0 ? '' : topic.slice(colon + 1);
   if (kind === 'services')
-    return { ...summaries(topic, serviceSummaries, call), missing: (rules) => missingFor.services(rules, tenant), needs: needsOf.services(tenant) };
+    return {
+      ...summaries(topic, serviceSummaries, call),
+      missing: (rules) => missingFor.services(rules, tenant),
+      needs: needsOf.services(tenant),
+    };
   if (kind === 'nodes') {
     const missing: Topic['missing'] = (rules) => missingFor.nodes(rules, tenant) ?? missingFor.onNodes(rules, tenant);
     return { ...summaries(topic, nodeSummaries, call), missing, needs: needsOf.nodes(tenant) };

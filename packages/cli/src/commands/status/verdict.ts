@@ -53,7 +53,13 @@ export function expiryText({ Node, Source, ExpiresAt }: Certificate, nowMs: numb
   return `${SOURCES[Source].title}${Node === undefined ? '' : ` of ${Node}`} ${when}`;
 }
 
-function serverProblems({ Node, Healthy, Responds, DiskFreeBytes = Infinity, DiskRequiredBytes = 0 }: Server): string[] {
+function serverProblems({
+  Node,
+  Healthy,
+  Responds,
+  DiskFreeBytes = Infinity,
+  DiskRequiredBytes = 0,
+}: Server): string[] {
   if (Responds === false) return [`The server ${Node} does not respond.`];
   const [free, required] = [DiskFreeBytes, DiskRequiredBytes];
   const space = (): string => `${readableBytes(free)} are free, and writes need ${readableBytes(required)}`;
@@ -69,7 +75,8 @@ const memberProblems = ({ autopilot, cluster }: Readings): readonly string[] => 
 ];
 
 function certificateProblems(readings: Readings, nowMs: number): readonly string[] {
-  const isDue = ({ Source, ExpiresAt }: Certificate): boolean => Date.parse(ExpiresAt) - nowMs < SOURCES[Source].marginMs;
+  const isDue = ({ Source, ExpiresAt }: Certificate): boolean =>
+    Date.parse(ExpiresAt) - nowMs < SOURCES[Source].marginMs;
   const due = certificatesIn(readings).filter(isDue);
   return [
     ...due.map((one) => `${capitalized(expiryText(one, nowMs))}.`),
