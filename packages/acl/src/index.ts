@@ -156,6 +156,6 @@ export { distrustIn, outdatedCopies, type Distrust } from './copies/distrust';
 export { fingerprintOf, FINGERPRINTS_MAX, verdictOn, type CopyVerdict } from './copies/fingerprint';
 export { DenialLog, LACKS_PER_TOKEN_MAX, type Denial } from './denials/denial-log';
 export { lacksAmong } from './denials/hidden-rows';
-export { isMet, lackOf, mayKnowOf, NO_LACKS, ruleFor, type Lack } from './denials/lack';
-export { denialsIn, noteDenialsIn } from './denials/node-denials';
+export { denierOf, isMet, lackOf, mayKnowOf, NO_LACKS, ruleFor, type Lack } from './denials/lack';
+export { DENIALS_READING, denialsIn, noteDenialsIn } from './denials/node-denials';
 export { lacksForEntries } from './enforcement/entry-access';

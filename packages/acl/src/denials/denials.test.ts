@@ -7,7 +7,7 @@ import { authorizerOf } from '../resolution/policy-text';
 import { DenialLog } from './denial-log';
 import { lacksAmong } from './hidden-rows';
 import { isMet, lackOf, mayKnowOf, ruleFor } from './lack';
-import { denialsIn, noteDenialsIn } from './node-denials';
+import { DENIALS_READING, denialsIn, noteDenialsIn } from './node-denials';
 
 const OPTIONS = { defaultPolicy: 'deny', enableKeyListPolicy: true, hasTenants: true } as const;
 const rules = (...texts: string[]) =>
@@ -98,7 +98,7 @@ describe('the log', () => {
   test('is in no list of metrics', async () => {
     const metrics = new Metrics();
     noteDenialsIn(metrics, () => 5)('t', key('hidden'));
-    expect(await denialsIn(metrics)).toEqual([{ token: 't', lack: key('hidden')[0], atMs: 5 }]);
+    expect(denialsIn(await metrics.readOne(DENIALS_READING))).toEqual([{ token: 't', lack: key('hidden')[0], atMs: 5 }]);
     expect(JSON.stringify([await metrics.read(), await metrics.expose()])).not.toMatch('hidden');
   });
 });

@@ -1,5 +1,6 @@
 import { ANY_NAMESPACE, localName, qualifyLike, tenantOf, type Tenant } from '@tribune/tenancy';
 import type { Authorizer, Requirement } from '../authorizer';
+import { requirementOf } from '../enforcement/requirement';
 import { LEVELS } from '../rules/reach';
 import { ruleText, type Rule, type Scope } from '../rules/rule';
 
@@ -31,6 +32,12 @@ export function isMet(authorizer: Authorizer, { resource, permission, name, isPr
   if (localName(name) !== '') return authorizer.allows(resource, permission, name);
   // A list was empty because the token could read nothing at all. Whatever it lacks now is noted by name.
   return authorizer[isFiltered ? 'allowsAny' : 'allowsAll'](resource, permission, tenantOf(name));
+}
+
+/** Returns the name of the policy whose `deny` rule decides, if one does. */
+export function denierOf(authorizer: Authorizer, { resource, permission, name }: Lack): string | undefined {
+  const { rule } = authorizer.explain(requirementOf(resource, permission, name));
+  return rule?.text.includes('= "deny"') ? rule.policy : undefined;
 }
 
 /** Returns whether `reader` may learn what a token of the tenant `owner` has asked for, or has missed. */

@@ -1,4 +1,4 @@
-import { isMet, mayKnowOf, requirementOf, ruleFor, type Authorizer, type Denial, type Grant } from '@tribune/acl';
+import { denierOf, isMet, mayKnowOf, ruleFor, type Authorizer, type Denial, type Grant } from '@tribune/acl';
 import type { AnswerOf, HttpApi } from '@tribune/http-api';
 import { DEFAULT_TENANT, localName } from '@tribune/tenancy';
 import { timeJson } from '../journal/entry.json';
@@ -23,9 +23,8 @@ export function denialJson({ lack, atMs }: Denial, subject: Grant, reader: Autho
     Permission: permission,
   } as const;
   if (!mayKnowOf(reader, lack, tenant)) return row;
-  const { rule } = authorizer.explain(requirementOf(resource, permission, name));
-  const denier = rule?.text.includes('= "deny"') ? { DeniedBy: rule.policy } : {};
-  return { ...row, Name: localName(name), Rule: ruleFor(lack, tenant, authorizer), ...denier };
+  const DeniedBy = denierOf(authorizer, lack);
+  return { ...row, Name: localName(name), Rule: ruleFor(lack, tenant, authorizer), ...(DeniedBy && { DeniedBy }) };
 }
 
 /** Keeps the newest of equal rows. Those without names are equal, too, so that their number tells nothing. */

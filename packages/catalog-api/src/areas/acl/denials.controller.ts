@@ -1,6 +1,7 @@
 import { Controller, Inject } from '@nestjs/common';
 import {
   AccessError,
+  DENIALS_READING,
   denialsIn,
   isMet,
   lackOf,
@@ -80,7 +81,8 @@ export class DenialsController {
 
   private async ownRows(accessor: string, reader: Authorizer): Promise<readonly DenialRow[]> {
     const rows: DenialRow[] = [];
-    for (const [token, denials] of Map.groupBy(await denialsIn(this.metrics), (one) => one.token)) {
+    const all = denialsIn(await this.metrics.readOne(DENIALS_READING));
+    for (const [token, denials] of Map.groupBy(all, (one) => one.token)) {
       const isAsked = accessor === '' || accessor.toLowerCase() === token.toLowerCase();
       const subject = isAsked ? await this.grantOf(token, reader) : undefined;
       if (subject) rows.push(...denials.flatMap((denial) => denialJson(denial, subject, reader) ?? []));

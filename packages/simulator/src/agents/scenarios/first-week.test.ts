@@ -77,6 +77,10 @@ test.each([
       'filtered service "mq" { policy = "read" }',
     ]);
 
+    for (const server of servers) {
+      const scrape = await clients.http(server, { path: '/metrics', isOutsideApi: true, token: TOKENS.operator });
+      expect([scrape.status, scrape.text.includes('app/secret')]).toEqual([200, false]);
+    }
     const auditor = await tokenWith(cluster, 'auditor', 'acl = "read" key "other" { policy = "read" }', namespace);
     const { printed } = await cluster.command(agent, 'acl denials -format=json', auditor);
     expect(printed).toMatch('"Name": "other"');
