@@ -98,7 +98,9 @@ describe('the log', () => {
   test('is in no list of metrics', async () => {
     const metrics = new Metrics();
     noteDenialsIn(metrics, () => 5)('t', key('hidden'));
-    expect(denialsIn(await metrics.readOne(DENIALS_READING))).toEqual([{ token: 't', lack: key('hidden')[0], atMs: 5 }]);
+    expect(denialsIn(await metrics.readOne(DENIALS_READING))).toEqual([
+      { token: 't', lack: key('hidden')[0], atMs: 5 },
+    ]);
     expect(JSON.stringify([await metrics.read(), await metrics.expose()])).not.toMatch('hidden');
   });
 });
