@@ -265,8 +265,8 @@ export const acl = operations(COMMON, {
   },
   'GET /v1/acl/denials': {
     answeredBy: 'servers',
-    tenancy: 'none',
-    summary: 'The permissions that tokens have recently lacked and still lack, for the tokens that the caller may read',
+    summary:
+      'The permissions that tokens have recently lacked and still lack. Without a namespace, of all tokens that the caller may read',
     needs: ['acl:read'],
     query: ['dc', parameter('accessor', 'Only this token'), parameter('local', 'Only at the responding server', flag)],
     answer: json(

@@ -30,6 +30,8 @@ const DIFFERENCES: readonly (readonly [operations: RegExp, Difference, reason: s
     "The servers' own rows count for `default`, but wake no query.",
   ],
   [/operator\/top/, /"Clients":.*\]/gs, 'It ranks the requests of this moment, and names their tokens.'],
+  [/acl\/denials/, /"Denials":.*\]/gs, 'The refused requests of the other paths add denials.'],
+  [/operator\/status/, /"LastSnapshotAt":[^,]+/g, 'The other paths save snapshots.'],
   [/connect\/ca\/roots/, /"DaysRemaining":\d+/g, 'It counts down with the clock, and is not part of the state.'],
   [/\?watchers/, 'content', 'The other paths add watchers.'],
   [/GET \/v1\/snapshot|\bSign$|^xDS/, 'content', 'Each archive and certificate is made anew.'],

@@ -19,7 +19,7 @@ import { OtherServers } from '@tribune/pipeline/forwarding';
 import type { Metrics } from '@tribune/platform';
 import { badRequest } from '@tribune/platform/http-error';
 import type { View } from '@tribune/state-store';
-import { ANY_NAMESPACE, tenant, tenantNameProblem } from '@tribune/tenancy';
+import { ANY_NAMESPACE, DEFAULT_TENANT, isWithin, tenant, tenantNameProblem, type Tenant } from '@tribune/tenancy';
 import type { Call } from '../../http/call';
 import { decodeBytes } from '../../http/decode-body';
 import { empty, json, type Reply } from '../../http/reply';
@@ -42,15 +42,13 @@ export class DenialsController {
   ) {}
 
   @Serves('GET /v1/acl/denials')
-  async list({ query, caller }: Call): Promise<Reply> {
+  async list(call: Call): Promise<Reply> {
+    const { query, caller } = call;
     this.reads.requireEnabled();
-    const reader = await caller.grant();
-    await caller.require(toRead.acl(reader.tenant));
-    const accessor = query.get('accessor');
-    const path = `/v1/acl/denials?local&accessor=${encodeURIComponent(accessor)}`;
-    const asked = query.has('local') ? [] : await this.others.ask(path, caller);
+    await caller.require(toRead.acl(call.tenant));
+    const asked = query.has('local') ? [] : await this.others.ask(localPathOf(call), caller);
     const others = (asked as readonly (DenialReport | undefined)[]).filter((one) => one !== undefined);
-    const own = await this.ownRows(accessor, reader.authorizer);
+    const own = await this.ownRows(call);
     const { Denials, Truncated } = newestDenials([...own, ...others.flatMap((one) => one.Denials)]);
     return json({
       Denials,
@@ -79,13 +77,16 @@ export class DenialsController {
     return empty(200);
   }
 
-  private async ownRows(accessor: string, reader: Authorizer): Promise<readonly DenialRow[]> {
+  private async ownRows(call: Call): Promise<readonly DenialRow[]> {
+    const { authorizer: reader } = await call.caller.grant();
+    const [accessor, scope] = [call.query.get('accessor'), scopeOf(call)];
     const rows: DenialRow[] = [];
     const all = denialsIn(await this.metrics.readOne(DENIALS_READING));
     for (const [token, denials] of Map.groupBy(all, (one) => one.token)) {
       const isAsked = accessor === '' || accessor.toLowerCase() === token.toLowerCase();
       const subject = isAsked ? await this.grantOf(token, reader) : undefined;
-      if (subject) rows.push(...denials.flatMap((denial) => denialJson(denial, subject, reader) ?? []));
+      if (subject && (!scope || isWithin(scope, subject.tenant ?? DEFAULT_TENANT)))
+        rows.push(...denials.flatMap((denial) => denialJson(denial, subject, reader) ?? []));
     }
     return rows;
   }
@@ -101,6 +102,16 @@ export class DenialsController {
       throw error;
     }
   }
+}
+
+/** A request that names no namespace is about the tokens of all tenants. */
+const scopeOf = (call: Call): Tenant | undefined => (call.hasTenants && call.namesNamespace ? call.tenant : undefined);
+
+function localPathOf(call: Call): string {
+  const parameters = new URLSearchParams({ accessor: call.query.get('accessor') });
+  if (call.hasTenants) parameters.set('partition', call.tenant.partition);
+  if (scopeOf(call)) parameters.set('ns', call.tenant.namespace);
+  return `/v1/acl/denials?local&${parameters.toString()}`;
 }
 
 const namespaceProblem = (name: string): string | undefined =>

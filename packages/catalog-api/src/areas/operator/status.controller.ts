@@ -43,7 +43,8 @@ export class ClusterStatusController {
       this.ofState(),
     ]);
     const others = (asked as readonly (Report | undefined)[]).flatMap((one) => one?.Servers ?? []);
-    return json({ Servers: [own, ...others], ...versions, ...ofState } satisfies Report);
+    const Servers = [own, ...others].sort((a, b) => Number(a.ID > b.ID) - Number(a.ID < b.ID));
+    return json({ Servers, ...versions, ...ofState } satisfies Report);
   }
 
   private async ownCertificates(): Promise<Certificates> {
@@ -65,7 +66,7 @@ export class ClusterStatusController {
 
   private async versions(): Promise<Pick<Report, 'Versions'>> {
     const alive = (await this.membership.members('lan')).filter(({ status }) => status === 'alive');
-    const groups = Map.groupBy(alive, ({ tags }) => tags[VERSION_TAG] ?? 'unknown');
+    const groups = Map.groupBy(alive.map(({ tags }) => tags[VERSION_TAG] ?? 'unknown').sort(), String);
     return { Versions: Object.fromEntries([...groups].map(([version, { length }]) => [version, length])) };
   }
 

@@ -2,6 +2,7 @@ import type { AnswerOf, HttpApi } from '@tribune/http-api';
 import { expectArguments, withContext } from '../../errors/command-error';
 import { text } from '../../flags/flag';
 import { formatFlag, isJson } from '../../flags/format-flag';
+import { tenancyFlags } from '../../flags/http-flags';
 import { printJson } from '../../json/exact-json';
 import { columns } from '../../output/columns';
 import { oneLine } from '../../output/printable';
@@ -25,6 +26,7 @@ export const aclDenials = command({
   flags: {
     'token-id': text("Only this token: its accessor id, or its first characters, or 'anonymous'."),
     ...formatFlag,
+    ...tenancyFlags,
   },
   async run({ flags, args, terminal, client }) {
     expectArguments(args);

@@ -77,6 +77,12 @@ test.each([
       'filtered service "mq" { policy = "read" }',
     ]);
 
+    const { printed: ofDefault } = await cluster.command(agent, 'acl denials -namespace=default');
+    expect([AccessorID, '(narrow)', 'did not respond'].map((part) => ofDefault.includes(part))).toEqual([
+      true,
+      false,
+      false,
+    ]);
     for (const server of servers) {
       const scrape = await clients.http(server, { path: '/metrics', isOutsideApi: true, token: TOKENS.operator });
       expect([scrape.status, scrape.text.includes('app/secret')]).toEqual([200, false]);
