@@ -155,7 +155,10 @@ export const SERVER_WRITES = [
 export { TENANTS as TENANT_WRITES };
 
 /** These need a cluster with a CA of its own. @type {readonly Request[]} */
-export const FOUNDED_WRITES = [['PUT operator/cluster-ca/rotate']];
+export const FOUNDED_WRITES = [
+  ['PUT operator/cluster-ca/rotate'],
+  ['PUT acl/invitation', { Role: 'client', ExpirationTTL: FOREVER }],
+];
 
 /** @type {readonly Request[]} */
 export const CLIENT_WRITES = [

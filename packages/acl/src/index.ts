@@ -78,6 +78,27 @@ export {
 export { isIdentityName } from './changes/identities';
 export { isUuid } from './changes/ids';
 
+export { agentTokenWrites, formerServerWrites, nodeNameProblem, planClaim, type Claim } from './invitations/claims';
+export {
+  DEFAULT_INVITATION_MS,
+  invitationEnd,
+  invitationEntry,
+  invitationHash,
+  invitationId,
+  invitationOf,
+  invitationWithSecret,
+  newInvitation,
+} from './invitations/invitation';
+export {
+  parseIntroduction,
+  parseInvitation,
+  printIntroduction,
+  printInvitation,
+  SECRET_BYTES,
+  type Introduction,
+  type InvitationText,
+} from './invitations/invitation-text';
+
 export { TokenIndex } from './objects/token-index';
 export {
   authMethodNamed,

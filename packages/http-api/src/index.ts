@@ -174,3 +174,4 @@ export {
 export { asksForPeer } from './description/reach';
 export { asksForPast, asksForRestore, PAST_PARAMETERS } from './description/journal-parameters';
 export { localText, tenantFields } from './tenancy/fields';
+export { invitationRequest } from './requests/invitation';

@@ -1,4 +1,4 @@
-/** The cluster's CA, for the commands that prepare a data directory. */
+/** The cluster's CA, for the commands that join a cluster and prepare a data directory. */
 export {
   newClusterCa,
   pinOf,
@@ -6,3 +6,4 @@ export {
   writeClusterCa,
   writeTrustedCertificates,
 } from '@tribune/authority/cluster';
+export { askToJoin, type Applicant, type JoinAnswer } from './enrolment/ask-to-join';

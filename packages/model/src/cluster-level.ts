@@ -12,7 +12,7 @@
  *   7  removals that end when their instance recovers; commands above 1.5 MiB, for large values
  *   8  removals that keep what operators have set
  *   9  the ACL mode of the cluster; restores that keep access and locks; the freeze of writes; the times of changed and deleted keys;
- *      the last forced rotation in the CA's roots; the cluster's own CA for agents
+ *      the last forced rotation in the CA's roots; the cluster's own CA for agents, and its invitations
  *
  * A release that stores something new adds a line here, and writes it only once the cluster has that level.
  */

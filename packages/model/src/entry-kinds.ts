@@ -7,6 +7,7 @@ import { CLUSTER_ID } from './cluster-id';
 import { ANY_CASE, KEY_RULES } from './config-entry';
 import { FEDERATION_STATE } from './federation-state';
 import { HISTORY_PURGE } from './history-purge';
+import { INVITATION } from './invitation';
 import { KEY_PROPOSAL, STAGED_KEY, WITHDRAWN_PROPOSAL } from './key-change';
 import { OVERRIDE_KINDS } from './override';
 import { DELETED_PEERING, PEER_EXPORTS, PEER_INSTANCES, PEER_MESH, PEER_STREAMS, PEERING } from './peering';
@@ -91,6 +92,7 @@ const OTHER_KINDS: Readonly<Record<string, EntryKind>> = {
   [ACL_KINDS.bindingRule]: ACL,
   [ACL_KINDS.authMethod]: ACL,
   [TOKEN_USES]: internal('clients'),
+  [INVITATION]: internal('clients', { write: 'acl', limitedAs: 'ACL' }),
 
   [TENANCY.kind]: { ...TENANT, read: 'public' },
   [NAMESPACE]: TENANT,

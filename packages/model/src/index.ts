@@ -179,6 +179,15 @@ export {
   type ClusterCa,
   type FormerCa,
 } from './cluster-ca';
+export {
+  FOUNDING_FILE,
+  FOUNDING_SNAPSHOT_FILE,
+  INVITATION,
+  type Founding,
+  type Invitation,
+  type InvitedRole,
+  type Welcome,
+} from './invitation';
 export { BATCH_KINDS, CONFIG_ENTRY_KINDS, ENTRY_KINDS, entryKind, type EntryKind } from './entry-kinds';
 export {
   ENFORCED_LEVEL,

@@ -93,6 +93,7 @@ export { hasEcdhCurve, isEcdhCurve } from './tls/ecdh-curves';
 export { systemAuthorityWarnings } from './tls/system-authorities';
 export { trustAnchors, withTrust } from './tls/trust';
 export { certificateText, type HandshakeFailure, type HeldCertificate } from './tls/certificate-facts';
+export { chainOf } from './tls/peer-chain';
 export { distrustOf } from './tls/own-chain';
 export { readOwnChain } from './tls/tls-files';
 export { HandshakeQueue } from './tls/handshake-queue';

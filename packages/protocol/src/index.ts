@@ -264,7 +264,12 @@ export {
 } from './api/authority';
 export { enrolmentService } from './grpc/enrolment-service';
 export { connectEnrolment } from './client/enrolment-client';
-export { type CertificateRequest, type EnrolmentApi, type EnrolmentCertificate } from './api/enrolment';
+export {
+  type CertificateRequest,
+  type EnrolmentApi,
+  type EnrolmentCertificate,
+  type EnrolmentConfiguration,
+} from './api/enrolment';
 export { type ControlApi, ProgramMetrics } from './api/control';
 export {
   AGENT_TOKENS,

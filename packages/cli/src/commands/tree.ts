@@ -1,4 +1,5 @@
 import { acl } from './acl/group';
+import { cluster } from './cluster/group';
 import { config } from './config/group';
 import { connect } from './connect/group';
 import { intention } from './intention/group';
@@ -243,6 +244,7 @@ export const commands: Group['commands'] = {
     () => (require('./directory/apply') as typeof import('./directory/apply')).apply,
   ),
   catalog,
+  cluster,
   config,
   connect,
   debug: leaf(

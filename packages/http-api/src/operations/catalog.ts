@@ -1,6 +1,6 @@
 import { schema, type JsonSchema } from '../description/json-schema';
 import { json, operations } from '../description/operation';
-import { LASTING, READ } from '../description/parameters';
+import { LASTING, parameter, READ } from '../description/parameters';
 import { instanceRecord, serviceNodeRecord } from '../records/instance';
 import { nodeRecord } from '../records/node';
 
@@ -50,6 +50,15 @@ export const catalog = operations(COMMON, {
     needs: ['node:read'],
     query: [...READ, 'node-meta', 'near', 'filter'],
     answer: json(schema.list(nodeRecord.printedSchema())),
+  },
+  'GET /v1/catalog/prometheus/agents': {
+    tenancy: 'partition',
+    summary: "The nodes that have an agent, for Prometheus' HTTP service discovery",
+    needs: ['node:read'],
+    query: [...READ, parameter('port', "The port of the agents' HTTP API; 8501 by default", schema.integer)],
+    answer: json(
+      schema.list(schema.object({ targets: schema.list(schema.string), labels: schema.map(schema.string) })),
+    ),
   },
   'GET /v1/catalog/services': {
     summary: 'Names of all services, each with its tags',

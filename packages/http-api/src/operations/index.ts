@@ -11,6 +11,7 @@ import { event } from './event';
 import { events } from './events';
 import { health } from './health';
 import { keyChange } from './key-change';
+import { invitations } from './invitations';
 import { kv } from './kv';
 import { lease } from './lease';
 import { login } from './login';
@@ -37,6 +38,7 @@ export { reachOf } from '../description/reach';
 /** All operations of the HTTP API, by method and path. */
 export const httpApi = {
   ...acl,
+  ...invitations,
   ...agent,
   ...apply,
   ...catalog,

@@ -1,8 +1,14 @@
 import { newToken, serverSecret, tokenEntry } from '@tribune/acl';
 import type { AgentConfig } from '@tribune/config';
 import { joinHostPort, type Clock, type Random } from '@tribune/platform';
-import { serverOf } from '@tribune/model';
-import { ownChange, type MembershipApi, type StateApi } from '@tribune/protocol';
+import { clusterCaIn, serverOf, trustedCertificates, type Invitation, type Welcome } from '@tribune/model';
+import {
+  ownChange,
+  type EnrolmentConfiguration,
+  type MembershipApi,
+  type Pool,
+  type StateApi,
+} from '@tribune/protocol';
 import { encodeCommand, type View } from '@tribune/state-store';
 import { DEFAULT_NAME, tenant } from '@tribune/tenancy';
 
@@ -54,6 +60,34 @@ export async function agentSettings(
   };
 }
 
+export interface WelcomeCollaborators extends SettingsCollaborators {
+  readonly replicationToken: () => string;
+}
+
+/** What a server tells a machine that it has admitted. For the first server of a datacenter, `token` is the replication token. */
+export async function welcomeOf(
+  config: AgentConfig,
+  { invitation: { role, newDatacenter }, token }: { readonly invitation: Invitation; readonly token: string },
+  { view, membership, replicationToken }: WelcomeCollaborators,
+): Promise<EnrolmentConfiguration> {
+  const { primaryDatacenter } = config;
+  const datacenter = newDatacenter ?? config.datacenter;
+  const replicates = role === 'server' && datacenter !== primaryDatacenter;
+  const ca = clusterCaIn(view.tables)!;
+  const welcome: Welcome = {
+    ...{ role, datacenter, primaryDatacenter, domain: config.keys.domain, serverPort: config.serverRpc.port },
+    servers: newDatacenter ? [] : await gossipAddresses(datacenter, membership),
+    primaryServers: replicates ? await gossipAddresses(primaryDatacenter, membership, 'wan') : [],
+    gossipKey: await gossipKey(config, membership),
+    agentToken: newDatacenter ? '' : token,
+    replicationToken: newDatacenter ? token : replicates ? replicationToken() : '',
+    ...(role === 'server' && { ca }),
+  };
+  // The agent gets its certificate when it starts.
+  const certificate = { certificate: '', roots: [], authorities: trustedCertificates(ca), verifyServerHostname: true };
+  return { certificate, settings: JSON.stringify(welcome) };
+}
+
 /** The one in use: after a rotation it is not the one of the configuration. '' without encryption. */
 async function gossipKey({ gossip }: AgentConfig, membership: Pick<MembershipApi, 'keyring'>): Promise<string> {
   if (gossip.encrypt === '') return '';
@@ -62,8 +96,8 @@ async function gossipKey({ gossip }: AgentConfig, membership: Pick<MembershipApi
   return primary ?? gossip.encrypt;
 }
 
-async function gossipAddresses(datacenter: string, membership: Pick<MembershipApi, 'members'>) {
-  const members = await membership.members('lan');
+async function gossipAddresses(datacenter: string, membership: Pick<MembershipApi, 'members'>, pool: Pool = 'lan') {
+  const members = await membership.members(pool);
   return members
     .filter((member) => member.status === 'alive' && serverOf(member)?.datacenter === datacenter)
     .map(({ address, port }) => joinHostPort(address, port));

@@ -1,12 +1,14 @@
+import { parseIntroduction } from '@tribune/acl';
 import { introTokens, type CheckIntroToken } from '@tribune/catalog-api';
 import type { AgentConfig } from '@tribune/config';
 import { enrolmentService, type CertificateRequest, type EnrolmentApi, type GrpcServer } from '@tribune/protocol';
 import { DEFAULT_NAME } from '@tribune/tenancy';
 import { agentSettings, type SettingsCollaborators } from './agent-settings';
 import { CertificateIssuer, type IssuerCollaborators } from './certificate-issuer';
+import type { Reception, ReceptionCollaborators } from './reception';
 import { issuesCertificates } from './trust-issued';
 
-/** How client agents get certificates (`auto_encrypt`) and their configuration (`auto_config`) from a server. */
+/** How client agents get certificates (`auto_encrypt`) and their configuration (`auto_config`, invitations) from a server. */
 export interface Enrolment {
   serve(server: GrpcServer): void;
   /** For agents without a certificate; undefined if they get none. */
@@ -15,7 +17,7 @@ export interface Enrolment {
 
 export function enrolmentOf(
   config: AgentConfig,
-  collaborators: () => IssuerCollaborators & SettingsCollaborators & { readonly isTenancyOff: () => boolean },
+  collaborators: () => IssuerCollaborators & ReceptionCollaborators & { readonly isTenancyOff: () => boolean },
 ): Enrolment {
   let made: { readonly known: EnrolmentApi; readonly strangers: EnrolmentApi } | undefined;
   const apis = () => {
@@ -26,7 +28,13 @@ export function enrolmentOf(
     const placed = (request: CertificateRequest): CertificateRequest =>
       all.isTenancyOff() ? { ...request, partition: '' } : request;
     const configureAny = configurer(config, issuer, all);
-    const configure: EnrolmentApi['configure'] = (intro, request) => configureAny(intro, placed(request));
+    const reception = config.keys.cluster_ca ? receptionOf(config, all) : undefined;
+    const configure: EnrolmentApi['configure'] = (intro, request, address) => {
+      const introduction = parseIntroduction(intro);
+      // Agents of Consul, whose calls have no address here, could not read the response.
+      if (!introduction || !reception || address === undefined) return configureAny(intro, placed(request));
+      return reception.receive(introduction, request.node, address);
+    };
     return (made = {
       known: { sign: (request, token) => issuer.sign(placed(request), token), configure },
       strangers: { sign: (request, token) => issuer.signFirst(placed(request), token), configure },
@@ -42,6 +50,9 @@ export function enrolmentOf(
     forStrangers: () => apis()?.strangers,
   };
 }
+
+const receptionOf = (config: AgentConfig, collaborators: ReceptionCollaborators): Reception =>
+  new (require('./reception') as typeof import('./reception')).Reception(config, collaborators);
 
 function configurer(
   config: AgentConfig,

@@ -15,6 +15,7 @@ import type { GatewayFederationPart } from './gateway-federation';
 import { raftOptionsOf } from '../options/raft-options';
 import { heldAccess } from '../access/held-access';
 import { InlineComponent } from '../components/component';
+import { Founder, readFounding, withFounding } from '../enrolment/founding';
 import { enrolmentOf, type Enrolment } from '../enrolment/serve-enrolment';
 import { serverCertificate } from '../enrolment/server-certificate';
 import { trustIssued } from '../enrolment/trust-issued';
@@ -43,10 +44,14 @@ export function raftCorePiece(input: CompositionInput, { gossip, federation, cat
     ...{ state: server.state, membership },
     whenCurrent: (token) => server.whenCurrent(token),
     isTenancyOff: () => server.isTenancyOff,
+    isFounding: () => founder?.isDone === false,
+    audit: () => node.audit(),
+    replicationToken: () => tokens.secretOf('replication'),
   }));
   let consul: ConsulAgents | undefined;
   let follower: ConsulFollower | undefined;
-  const server = createRaftServer(raftOptionsOf(config, identity), {
+  const founding = readFounding(config, identity.dataPath);
+  const server = createRaftServer(withFounding(raftOptionsOf(config, identity), founding), {
     ...{ ...ports, logger: ports.logger.child('server') },
     membership,
     tags: node.ownership?.tags,
@@ -70,6 +75,13 @@ export function raftCorePiece(input: CompositionInput, { gossip, federation, cat
     : undefined;
   const { state, journal, authority, view, access } = server;
   const data = { state, journal, authority, view, access };
+  const founder =
+    founding &&
+    new Founder(
+      founding,
+      { nodeName: config.nodeName, datacenter: config.datacenter, dataPath: identity.dataPath },
+      { ...ports, view, state, accept: (connection) => catalog().accept(connection) },
+    );
   const xds: Xds = new OwnXds(input, {
     state: () => ownRpcAddress(config, server.rpcPort),
     secret: () => serverSecret(server.view.tables) ?? '',
@@ -111,6 +123,7 @@ export function raftCorePiece(input: CompositionInput, { gossip, federation, cat
         () => server.readiness(),
       ),
       ...(clusterCa ? [clusterCa.keeper] : []),
+      ...(founder ? [new InlineComponent('founding', () => founder)] : []),
       ...(security.peering ? [certificate] : []),
       ...xds.components,
     ],

@@ -23,7 +23,7 @@ export interface EnrolmentCertificate {
 
 export interface EnrolmentConfiguration {
   readonly certificate: EnrolmentCertificate;
-  /** JSON object with keys of the agent's configuration files. Contains secrets. */
+  /** JSON object with keys of the agent's configuration files, or the `Welcome` for an invitation. Contains secrets. */
   readonly settings: string;
 }
 
@@ -31,6 +31,9 @@ export interface EnrolmentConfiguration {
 export interface EnrolmentApi {
   /** For `auto_encrypt`. The token needs write access to the node. */
   sign(request: CertificateRequest, token: string): Promise<EnrolmentCertificate>;
-  /** For `auto_config`. The intro token is a JSON Web Token of another system. */
-  configure(introToken: string, request: CertificateRequest): Promise<EnrolmentConfiguration>;
+  /**
+   * For `auto_config`, whose intro token is a JSON Web Token of another system, and for `tribune cluster join`, whose token has an
+   * invitation. The service adds the caller's `address`.
+   */
+  configure(introToken: string, request: CertificateRequest, address?: string): Promise<EnrolmentConfiguration>;
 }

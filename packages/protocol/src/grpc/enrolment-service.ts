@@ -1,3 +1,4 @@
+import { unmappedAddress } from '@tribune/platform';
 import type { CertificateRequest, EnrolmentApi } from '../api/enrolment';
 import type { EnrolmentProto, Implementation } from './messages';
 import { tokenOf } from './permission';
@@ -9,6 +10,8 @@ const NOTHING: CertificateRequest = { datacenter: '', node: '', publicKey: '', d
 export function enrolmentService(api: EnrolmentApi): Implementation<EnrolmentProto['Enrolment']> {
   return {
     sign: unary((request, call) => api.sign(request, tokenOf(call))),
-    configure: unary(({ introToken, certificate }) => api.configure(introToken, certificate ?? NOTHING)),
+    configure: unary(({ introToken, certificate }, call) =>
+      api.configure(introToken, certificate ?? NOTHING, unmappedAddress(call.getPeer())),
+    ),
   };
 }

@@ -266,3 +266,18 @@ describe('tenants', () => {
     ]);
   });
 });
+
+test.each([
+  ['its own backup leaves the present invitations', OWN, false, ['later']],
+  ['a restore of the ACL objects ends all invitations', OWN, true, []],
+  ["another cluster's backup ends all invitations", OTHER, false, []],
+])('%s', (_name, id, restoresAcls, expected) => {
+  const h = cluster();
+  h.put(model.INVITATION, 'revoked');
+  const backup = h.save();
+  h.drop(model.INVITATION, 'revoked');
+  h.put(model.INVITATION, 'later');
+  h.put(model.CLUSTER_ID.kind, model.CLUSTER_ID.name, id);
+  expect(h.restore(backup, restoresAcls)).toEqual(DONE);
+  expect(h.tables.entries.ofKind(model.INVITATION).map(({ name }) => name)).toEqual(expected);
+});

@@ -16,6 +16,7 @@ import {
   foundingIdOf,
   HISTORY_PURGE,
   INITIAL_MANAGEMENT_SETTING,
+  INVITATION,
   PEER_EXPORTS,
   PEER_INSTANCES,
   PEER_MESH,
@@ -126,6 +127,7 @@ export class KeptRecords {
   private entryAfter(saved: EntryRow | undefined, present: EntryRow | undefined): EntryRow | undefined {
     const row = (saved ?? present)!;
     if (isTenantEntry(row)) return this.tenants.entryAfter(saved, present);
+    if (row.kind === INVITATION) return this.choice.restoresAcls ? undefined : present;
     if (isAclEntry(row)) return this.choice.restoresAcls ? saved : present;
     const hasEnded = saved !== undefined && saved.session !== '' && !this.present.sessions.get(saved.session);
     const isKept = KEPT_KINDS.has(row.kind) || row.kind.startsWith(PEER_INSTANCES) || hasEnded || present?.session;

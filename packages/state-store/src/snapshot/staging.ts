@@ -1,4 +1,4 @@
-import { CHANGE_TIMES_LEVEL, KEPT_ACCESS_LEVEL } from '@tribune/model';
+import { CHANGE_TIMES_LEVEL, INVITATION, KEPT_ACCESS_LEVEL } from '@tribune/model';
 import { messageOf } from '@tribune/platform';
 import type { RestoreCommand } from '../commands/command';
 import type { Outcome } from '../commands/outcome';
@@ -83,6 +83,8 @@ export function restoreStep(
 }
 
 function commit(staged: Tables, current: Tables, choice: RestoreChoice, level: number): RestoreStep {
+  // A backup could bring back an invitation that was used or revoked since.
+  for (const invitation of staged.entries.ofKind(INVITATION)) staged.entries.remove(invitation);
   if (level >= KEPT_ACCESS_LEVEL && isOwnBackup(current, staged)) {
     const obstacle = keepPresent(staged, current, choice, level);
     if (obstacle !== undefined) return failed(obstacle);

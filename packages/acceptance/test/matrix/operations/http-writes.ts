@@ -227,6 +227,8 @@ const access: Samples = {
     status: 500,
   },
   'PUT /v1/acl/bootstrap': { status: 403 },
+  'PUT /v1/acl/invitation': { body: constant({ Role: 'client' }), status: 409 },
+  'DELETE /v1/acl/invitation/{id}': { parts: { id: '0123456789ab' }, status: 404 },
   'PUT /v1/acl/mode': { body: constant({ Mode: 'deny' }) },
 };
 

@@ -10,6 +10,7 @@ import { Verifiers } from './login/auth-methods';
 import { BindingRuleController } from './login/binding-rule.controller';
 import { LoginController } from './login/login.controller';
 import { LoginService } from './login/login.service';
+import { InvitationController } from './invitation.controller';
 import { ModeController } from './mode.controller';
 import { PolicyController } from './policy.controller';
 import { ResetFile } from './reset-file';
@@ -26,6 +27,7 @@ export const aclArea: ModuleMetadata = {
     DecisionController,
     DenialsController,
     LoginController,
+    InvitationController,
     ModeController,
     PolicyController,
     RoleController,

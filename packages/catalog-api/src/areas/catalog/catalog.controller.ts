@@ -15,6 +15,7 @@ import { Serves } from '../../http/route';
 import { decodeBytes, explained } from '../../http/decode-body';
 import type { CatalogApiOptions } from '../../http/options';
 import { OPTIONS, REMOTE_CATALOGS } from '../../http/tokens';
+import { agentTargets } from './agent-targets';
 import { CatalogService } from './catalog.service';
 import { nodeMetaOf, onNodesWith, tagsOf, topicsOfNode, topicsOfService, rowSelectionOf } from './query-parameters';
 import { qualifiedRegistration } from './registration-tenant';
@@ -82,6 +83,11 @@ export class CatalogController {
       call,
       onNodesWith(nodeMeta, (tables) => this.catalog.nodes(tables, nodeMeta, selection())),
     );
+  }
+
+  @Serves('GET /v1/catalog/prometheus/agents')
+  agents(call: Call): Answering | Promise<Answering> {
+    return serveDiscovery(this.reads, call, agentTargets(call));
   }
 
   @Serves('GET /v1/catalog/services')

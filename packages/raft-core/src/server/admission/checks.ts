@@ -1,5 +1,5 @@
 /** The checks that a write passes before it enters the log, in their order. */
-import { BATCH_KINDS, entryKind, LEVEL_MARKS, NAMESPACE, PARTITION } from '@tribune/model';
+import { ACL_KINDS, BATCH_KINDS, entryKind, INVITATION, LEVEL_MARKS, NAMESPACE, PARTITION } from '@tribune/model';
 import { quoteGo } from '@tribune/http-api';
 import {
   adds,
@@ -115,15 +115,20 @@ function foreignToken(write: Write, parts: CheckParts): Finding {
 }
 
 /** Without a row in the table of kinds, nothing would know who may read the entry. */
-function knownKind(write: Write): Finding {
+function knownKind(write: Write, parts: CheckParts): Finding {
   const { kind } = write;
-  if (kind === 'batch') return foreignKindIn(write);
+  if (kind === 'batch') return foreignKindIn(write, parts);
   if (isKnownCommand(kind) || entryKind(kind) || write.command.type !== 'entry-set') return undefined;
   return refused(`invalid command: unknown kind of entry ${quoteGo(kind)}`, false);
 }
 
-function foreignKindIn({ batchEntries }: Write): Finding {
-  const foreign = batchEntries.find(({ kind }) => !BATCH_KINDS.includes(kind));
+/** A server stores the use of an invitation together with the token of the machine that joins. */
+const CLAIM_KINDS: readonly string[] = [INVITATION, ACL_KINDS.token];
+
+function foreignKindIn({ batchEntries, by }: Write, { access }: CheckParts): Finding {
+  const isClaim = (kind: string): boolean =>
+    CLAIM_KINDS.includes(kind) && access.isEnabled && access.isOfServers(by.token ?? '');
+  const foreign = batchEntries.find(({ kind }) => !BATCH_KINDS.includes(kind) && !isClaim(kind));
   return foreign && refused(`invalid command: a batch cannot write ${quoteGo(foreign.kind)} entries`, false);
 }
 

@@ -1,0 +1,73 @@
+import type { X509Certificate } from 'node:crypto';
+import { connect } from 'node:tls';
+import { printIntroduction, type Introduction, type InvitationText } from '@tribune/acl';
+import { pinOf } from '@tribune/authority/cluster';
+import type { Welcome } from '@tribune/model';
+import { chainOf, messageOf, splitHostPort, TransportSecurity } from '@tribune/platform';
+import { connectEnrolment, permissionDeniedReason } from '@tribune/protocol';
+
+export interface Applicant extends Omit<Introduction, 'secret'> {
+  readonly node: string;
+}
+
+/** Another attempt can help only if the server was `unavailable`. */
+export type JoinAnswer =
+  | { readonly kind: 'welcome'; readonly welcome: Welcome; readonly authorities: readonly string[] }
+  | { readonly kind: 'refused' | 'foreign' | 'unavailable'; readonly reason: string };
+
+const HANDSHAKE_MS = 5_000;
+
+/** Asks one server of an invitation. The secret is sent only to a server whose certificate comes from the pinned CA. */
+export async function askToJoin(
+  invitation: InvitationText,
+  address: string,
+  applicant: Applicant,
+): Promise<JoinAnswer> {
+  try {
+    const chain = await presentedChain(address, invitation.serverName);
+    const pinned = chain.find(({ raw }) => pinOf(raw) === invitation.pin);
+    if (!pinned) return { kind: 'foreign', reason: 'its certificate is not from the CA that the invitation names' };
+    const security = TransportSecurity.trusting('internal_rpc', [pinned.toString()], invitation.serverName);
+    return await configure({ address, security }, { ...applicant, secret: invitation.secret });
+  } catch (error) {
+    const reason = permissionDeniedReason(error);
+    return reason === undefined ? { kind: 'unavailable', reason: messageOf(error) } : { kind: 'refused', reason };
+  }
+}
+
+/** Nothing is sent or believed here: the next connection verifies that the server's certificate leads to the pinned one. */
+function presentedChain(address: string, servername: string): Promise<readonly X509Certificate[]> {
+  return new Promise((resolve, reject) => {
+    const socket = connect({
+      ...splitHostPort(address)!,
+      servername,
+      ALPNProtocols: ['h2'],
+      rejectUnauthorized: false,
+    });
+    socket.setTimeout(HANDSHAKE_MS, () => socket.destroy(new Error('no response')));
+    socket.on('error', reject).once('secureConnect', () => {
+      resolve(chainOf(socket));
+      socket.destroy();
+    });
+  });
+}
+
+async function configure(
+  server: { readonly address: string; readonly security: TransportSecurity },
+  { node, ...introduction }: Applicant & Introduction,
+): Promise<JoinAnswer> {
+  let handshake: string | undefined;
+  server.security.followFailures(({ reason }) => (handshake = reason));
+  const api = connectEnrolment(server);
+  try {
+    const request = { node, datacenter: '', publicKey: '', dnsNames: [], ipAddresses: [] };
+    const { settings, certificate } = await api.configure(printIntroduction(introduction), request);
+    return { kind: 'welcome', welcome: JSON.parse(settings) as Welcome, authorities: certificate.authorities };
+  } catch (error) {
+    if (handshake !== undefined) return { kind: 'foreign', reason: handshake };
+    if (permissionDeniedReason(error) !== undefined) throw error;
+    return { kind: 'unavailable', reason: (error as { readonly details?: string }).details ?? messageOf(error) };
+  } finally {
+    api.close();
+  }
+}
