@@ -322,7 +322,10 @@ const certificates = {
     list(
       object({
         Protocol: string,
-        Source: described('`issued` ones are renewed by the agent', oneOf('cert_file', 'ca_file', 'issued')),
+        Source: described(
+          '`issued` ones are renewed by the agent',
+          oneOf('cert_file', 'ca_file', 'cluster_ca', 'issued'),
+        ),
         Subject: string,
         ExpiresAt: time,
       }),

@@ -74,6 +74,23 @@ test('after two rotations, the chain has the key of every trusted CA, and retiri
   expect(leadsTo(security.issued!.certificate, ca.certificate)).toBe(true);
 });
 
+test("the CA's expiry is reported until a rotation, and that of a former CA never", async () => {
+  const DAY_MS = 86_400_000;
+  const earlier = (days: number) => ({ clock: { wallMs: () => clock.wallMs() - days * DAY_MS }, random });
+  const old = await rotated(await newClusterCa('', earlier(3_700)), earlier(3_649));
+  writeClusterCa(folder, old);
+  const { security, renewed } = await server();
+  const daysLeft = () =>
+    security.certificates.map(({ source, expiryMs }) => [source, Math.round((expiryMs - clock.wallMs()) / DAY_MS)]);
+  expect(Object.fromEntries(daysLeft())).toEqual({ cluster_ca: 1, issued: 3 });
+  const next = await rotated(old, { clock, random });
+  for (const version of [next, retired(next, { clock })]) {
+    held.adopt(version);
+    await renewed();
+    expect(Object.fromEntries(daysLeft())).toEqual({ cluster_ca: 3_650, issued: 3 });
+  }
+});
+
 test('a forced rotation is saved at once, and used when the other servers have had time to learn of it', async () => {
   const { security, renewed } = await server();
   const next = await replaced(ca, { clock, random });

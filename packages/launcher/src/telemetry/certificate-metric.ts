@@ -13,7 +13,7 @@ export function certificateMetric(
   );
   metrics.computed(
     'tribune_launcher_certificate_source_expiry_timestamp_seconds',
-    'When the first certificate of a source expires: cert_file, ca_file, or issued by the servers',
+    'When the first certificate of a source expires: cert_file, ca_file, cluster_ca, or issued by the servers',
     () => security.certificates.map(({ expiryMs, ...labels }) => [labels, expiryMs / 1000] as const),
     ['protocol', 'source', 'subject'],
   );

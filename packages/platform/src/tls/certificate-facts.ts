@@ -3,7 +3,7 @@ import { pemBlocks } from './system-authorities';
 
 /** A certificate that an agent presents or trusts. `ca_file` includes `ca_path`. */
 export interface HeldCertificate {
-  readonly source: 'cert_file' | 'ca_file' | 'issued';
+  readonly source: 'cert_file' | 'ca_file' | 'cluster_ca' | 'issued';
   readonly subject: string;
   /** Unix time in milliseconds. */
   readonly expiryMs: number;

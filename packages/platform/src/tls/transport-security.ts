@@ -10,7 +10,7 @@ import { readTlsFiles, TlsError, type KeyPair, type TlsFiles } from './tls-files
 import { tlsDefaults, type TlsSettings } from './tls-settings';
 import { trustAnchors } from './trust';
 import { withinTimerRange } from '../clock/clock';
-import { leadsTo } from '../x509/chain';
+import { certificatesIn, leadsTo } from '../x509/chain';
 
 /** What servers issue to a client agent (`auto_encrypt`, `auto_config`). PEM. */
 export interface IssuedCertificate extends KeyPair {
@@ -121,13 +121,18 @@ export class TransportSecurity {
     this.failureFollowers.add(listener);
   }
 
-  /** For each source of certificates, the one that expires first. */
+  /**
+   * For each source of certificates, the one that expires first. The cluster's former CAs do not count, and neither do the
+   * cross-signatures after an issued certificate, because no renewal replaces them and their end interrupts nothing.
+   */
   get certificates(): readonly HeldCertificate[] {
-    const { files, issued } = this;
+    const { files, issued, current } = this;
     return (this.held ??= [
       ...firstToExpire('cert_file', files.keyPair ? [files.keyPair.certificate] : []),
-      ...firstToExpire('ca_file', this.ownAuthorities),
-      ...firstToExpire('issued', issued ? [issued.certificate] : []),
+      ...(current.followsIssuer
+        ? firstToExpire('cluster_ca', firstIn(this.ownAuthorities))
+        : firstToExpire('ca_file', files.authorities)),
+      ...firstToExpire('issued', issued ? firstIn([issued.certificate]) : []),
     ]);
   }
 
@@ -236,6 +241,8 @@ export class TransportSecurity {
     for (const listener of [...this.followers]) listener();
   }
 }
+
+const firstIn = (texts: readonly string[]): readonly string[] => texts.flatMap(certificatesIn).slice(0, 1);
 
 const distrustIn = ({ keyPair, authorities }: TlsFiles, settings: TlsSettings): string | undefined =>
   keyPair && distrustOf({ certificate: keyPair.certificate, authorities }, settings);

@@ -25,9 +25,9 @@ export interface Server {
 }
 
 export interface Certificate {
-  /** Undefined for the CA of the mesh. */
+  /** Undefined for the CAs of the cluster and of the mesh. */
   readonly Node?: string;
-  readonly Source: 'cert_file' | 'ca_file' | 'issued' | 'mesh';
+  readonly Source: 'cert_file' | 'ca_file' | 'cluster_ca' | 'issued' | 'mesh';
   readonly ExpiresAt: string;
 }
 
@@ -77,7 +77,7 @@ export function holdersIn({ cluster, agent }: Readings): readonly Holder[] {
 /** The one that expires first comes first. */
 export function certificatesIn(readings: Readings): readonly Certificate[] {
   const all: Certificate[] = holdersIn(readings).flatMap(({ Node, Certificates }) =>
-    Certificates.map(({ Source, ExpiresAt }) => ({ Node, Source, ExpiresAt })),
+    Certificates.map(({ Source, ExpiresAt }) => ({ ...(Source !== 'cluster_ca' && { Node }), Source, ExpiresAt })),
   );
   const ofMesh = readings.cluster.value?.MeshAuthorityExpiresAt;
   if (ofMesh) all.push({ Source: 'mesh', ExpiresAt: ofMesh });

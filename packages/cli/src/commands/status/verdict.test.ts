@@ -50,6 +50,10 @@ test.each([
     'The self-renewing certificate of b expired 2 hours ago.',
     (r) => (r.cluster.value.Servers[1].Certificates = [certificate('issued', -2)]),
   ],
+  [
+    "The cluster's CA expires in 13 days.",
+    (r) => r.cluster.value.Servers.forEach(({ Certificates }) => Certificates.push(certificate('cluster_ca', 312))),
+  ],
   ["The mesh's CA expires in 20 days.", (r) => (r.cluster.value.MeshAuthorityExpiresAt = inHours(480))],
   ['TLS is wrong at client: a server refuses its certificate.', (r) => r.agent.value.Problems.push('refused_by_peer')],
   ['No backup has been saved yet.', (r) => (r.cluster.value.LastSnapshotAt = null)],

@@ -23,6 +23,7 @@ const DAY_MS = 24 * HOUR_MS;
 const SOURCES: Readonly<Record<Certificate['Source'], { readonly title: string; readonly marginMs: number }>> = {
   cert_file: { title: 'the cert_file', marginMs: 14 * DAY_MS },
   ca_file: { title: 'the ca_file', marginMs: 14 * DAY_MS },
+  cluster_ca: { title: "the cluster's CA", marginMs: 14 * DAY_MS },
   issued: { title: 'the self-renewing certificate', marginMs: 12 * HOUR_MS },
   mesh: { title: "the mesh's CA", marginMs: 30 * DAY_MS },
 };

@@ -9,6 +9,7 @@ const TITLES = {
   cert_file: 'Agent certificate',
   issued: 'Issued agent certificate',
   ca_file: 'Agent CA',
+  cluster_ca: 'Cluster CA',
 } as const;
 
 /** For each source of the agent's certificates, returns a title and when the first one expires, in Unix milliseconds. */
