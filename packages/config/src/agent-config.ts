@@ -91,6 +91,8 @@ export interface AgentConfig {
   readonly bootstrapExpect: number;
   readonly leaveOnTerminate: boolean;
   readonly skipLeaveOnInterrupt: boolean;
+  /** A server that was down for longer does not start. Infinity: it always does. */
+  readonly rejoinAgeMaxMs: number;
   readonly joinLan: JoinPlan;
   readonly joinWan: JoinPlan;
   readonly gossip: {

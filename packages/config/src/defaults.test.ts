@@ -101,7 +101,6 @@ const CONSUL: Readonly<Record<string, string | number | boolean>> = {
   retry_interval: '30s',
   retry_interval_wan: '30s',
   'rpc.enable_streaming': true,
-  server_rejoin_age_max: '168h',
   session_ttl_min: '10s',
   syslog_facility: 'LOCAL0',
   'telemetry.certificate.cache_duration': '5m',
@@ -126,7 +125,7 @@ const DIFFERENT = [
 ];
 /** They depend on other keys, or mean something of their own while they are unset. */
 const DERIVED =
-  /^(leave_on_terminate|skip_leave_on_interrupt|acl\.enable_token_persistence|dns_config\.enable_truncate|connect\.enabled|ports\.grpc_tls|tls\..*)$/;
+  /^(leave_on_terminate|skip_leave_on_interrupt|server_rejoin_age_max|acl\.enable_token_persistence|dns_config\.enable_truncate|connect\.enabled|ports\.grpc_tls|tls\..*)$/;
 /** Consul does not know them. */
 const OWN =
   /^(journal\.|stored_answers\.|leased_checks\.|kv_replication$|import_consul_state$|follow_consul$|max_cluster_level$|layout$|pieces\.|performance\.read_leases$|http_config\.allowed_hosts$)/;
@@ -158,6 +157,16 @@ test('every default is that of Consul, or has a reason', () => {
   expect(different.map(({ key }) => key)).toEqual(DIFFERENT);
   const reasons = readFileSync(join(__dirname, '../../../docs/reference/compatibility.md'), 'utf8');
   for (const key of DIFFERENT) expect(reasons).toContain(`\`${key}\``);
+});
+
+test.each([
+  ['', 168],
+  ['cluster_ca = true', Infinity],
+  ['cluster_ca = true server_rejoin_age_max = "9h"', 9],
+])('with "%s", a server starts again after %d hours', (hcl, hours) => {
+  const machine = { hostName: () => 'host-1', interfaces: () => [] };
+  const config = loadConfig(parseFlags(['-data-dir=/d', '-bind=127.0.0.1', '-server', '-hcl', hcl]), machine);
+  expect(config.rejoinAgeMaxMs).toBe(hours * 3_600_000);
 });
 
 test('every default of Consul has its key here', () => {

@@ -30,6 +30,9 @@ import { buildSegments, checkSegmentTags } from './segments';
 import { buildTenancy, tenancyWarnings } from './tenancy';
 import { buildUi } from './ui';
 
+/** Consul's default. A cluster with its own CA must start after any outage, and its successor would have another CA or ID. */
+const REJOIN_AGE_MAX_MS = 168 * 3_600_000;
+
 const RETRY_INTERVAL_MS_MIN = 1_000;
 const HOST_NAME = /^(?![\d.]+$)[\w-]+(\.[\w-]+)*\.?$/;
 const SEGMENT_META = 'consul-network-segment';
@@ -235,6 +238,7 @@ function buildCluster(given: DecodedAgent, reader: AddressReader) {
     // As in Consul: on a stop, a client leaves the cluster; a server stays a member, because it will return.
     leaveOnTerminate: given.leave_on_terminate ?? !given.server,
     skipLeaveOnInterrupt: given.skip_leave_on_interrupt ?? given.server,
+    rejoinAgeMaxMs: given.server_rejoin_age_max ?? (given.cluster_ca ? Infinity : REJOIN_AGE_MAX_MS),
     gossip: {
       encrypt: given.encrypt,
       encryptVerifyIncoming: given.encrypt_verify_incoming,

@@ -48,7 +48,7 @@ export const clusterTopics: readonly Topic[] = [
         'Lets the leader of the primary datacenter enable [namespaces and partitions](../concepts/namespaces.md). `TRIBUNE_TENANCY=1` does the same.',
       read_replica: 'Runs a [server that never votes](../guides/servers.md#standby-servers-and-read-replicas).',
       server_rejoin_age_max:
-        'A server that was down for longer does not start, because the cluster may have been replaced. The only voter of a cluster always starts.',
+        'A server that was down for longer does not start, because the cluster may have been replaced. The only voter of a cluster always starts. The default is `168h`, but with `cluster_ca` there is no limit.',
       max_cluster_level:
         'A server holds the cluster at this level, so that an upgrade [can be undone](../guides/upgrade.md#roll-back-an-upgrade).',
       raft_snapshot_threshold:

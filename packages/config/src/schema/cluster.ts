@@ -1,5 +1,17 @@
 import { LEVEL, OLDEST_PEER } from '@tribune/model';
-import { bool, duration, int, objects, opaque, optionalBool, secret, size, text, texts } from './kinds';
+import {
+  bool,
+  duration,
+  int,
+  objects,
+  opaque,
+  optionalBool,
+  optionalDuration,
+  secret,
+  size,
+  text,
+  texts,
+} from './kinds';
 import { group, ignored, inert, reloadable, retired } from './field';
 import { byMember, united } from './unite';
 
@@ -24,7 +36,7 @@ export const clusterFields = {
   }),
   leave_on_terminate: optionalBool(),
   skip_leave_on_interrupt: optionalBool(),
-  server_rejoin_age_max: duration('168h', '6h'),
+  server_rejoin_age_max: optionalDuration('6h'),
   max_cluster_level: reloadable(
     int(LEVEL, { min: OLDEST_PEER.level, remedy: 'remove it, and reload the server before you upgrade it' }),
   ),

@@ -170,7 +170,7 @@ export class Run {
     const identity = { nodeId: folder.nodeId, dataPath: folder.path, restartMs };
     const lastSeen = new LastSeen(folder.path, { clock: systemClock, logger });
     const isLasting = config.pieces.here.includes('raft-core') && !config.isDev;
-    if (isLasting) lastSeen.check(config.keys.server_rejoin_age_max);
+    if (isLasting) lastSeen.check(config.rejoinAgeMaxMs);
     const metrics = new Metrics();
     const lag = eventLoopLag(metrics, 'agent');
     const hooks = {

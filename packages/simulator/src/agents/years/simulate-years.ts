@@ -144,9 +144,9 @@ export async function simulateYears(run: YearsRun): Promise<YearsResult> {
     else run.print?.(line);
   };
   const layout = run.layout;
-  // A server that restarts soon after a jump would take it for weeks of absence.
-  const settings = { server_rejoin_age_max: '87600h' };
   const hasClusterCa = setup === 'cluster-ca';
+  // Without the cluster's CA, a server that restarts soon after a jump would refuse to, as after weeks of absence.
+  const settings = hasClusterCa ? {} : { server_rejoin_age_max: '87600h' };
   const servers = hasClusterCa || seed % 4 === 0 ? 3 : 1;
   try {
     const trace = await withIssuedPrinted(() =>
