@@ -12,10 +12,11 @@ import {
   writeClusterCa,
 } from '@tribune/authority/cluster';
 import { loadConfig, parseFlags } from '@tribune/config';
-import { certificatesIn, leadsTo, silentLogger, systemRandom as random } from '@tribune/platform';
+import { certificatesIn, leadsTo, Metrics, silentLogger, systemRandom as random } from '@tribune/platform';
 import { newPrivateKey, publicKeyOf } from '@tribune/platform/x509';
 import { SimClock } from '@tribune/testkit';
 import { AgentSecurity } from '../composition/security';
+import { certificateMetric } from '../telemetry/certificate-metric';
 import { HeldCa } from './held-ca';
 
 const machine = { hostName: () => 's1', interfaces: () => [] };
@@ -89,6 +90,17 @@ test("the CA's expiry is reported until a rotation, and that of a former CA neve
     await renewed();
     expect(Object.fromEntries(daysLeft())).toEqual({ cluster_ca: 3_650, issued: 3 });
   }
+});
+
+test('a process without a certificate has no metric of the CA, which it would keep after a rotation', async () => {
+  const sourcesOf = async (security) => {
+    const metrics = new Metrics();
+    certificateMetric(metrics, security);
+    const [{ values }] = await metrics.read(['tribune_launcher_certificate_source_expiry_timestamp_seconds']);
+    return values.map(({ labels }) => labels.source);
+  };
+  expect(await sourcesOf(new AgentSecurity(configOf('', '-server'), silentLogger, clock))).toEqual([]);
+  expect(await sourcesOf((await server()).security)).toEqual(['cluster_ca', 'issued']);
 });
 
 test('a forced rotation is saved at once, and used when the other servers have had time to learn of it', async () => {

@@ -4,8 +4,11 @@ import type { AgentSecurity } from '../composition/security';
 /** The series are absent without a certificate. */
 export function certificateMetric(
   metrics: Metrics,
-  security: Pick<AgentSecurity, 'expiryMs' | 'certificates' | 'problems'>,
+  security: Pick<AgentSecurity, 'expiryMs' | 'certificates' | 'problems' | 'issued'>,
 ): void {
+  // A process that gets no certificates, such as that of gossip, does not learn of a rotation.
+  const known = (): AgentSecurity['certificates'] =>
+    security.certificates.filter(({ source }) => source !== 'cluster_ca' || security.issued);
   metrics.computed(
     'tribune_launcher_certificate_expiry_timestamp_seconds',
     'When the certificate of this agent expires',
@@ -14,7 +17,7 @@ export function certificateMetric(
   metrics.computed(
     'tribune_launcher_certificate_source_expiry_timestamp_seconds',
     'When the first certificate of a source expires: cert_file, ca_file, cluster_ca, or issued by the servers',
-    () => security.certificates.map(({ expiryMs, ...labels }) => [labels, expiryMs / 1000] as const),
+    () => known().map(({ expiryMs, ...labels }) => [labels, expiryMs / 1000] as const),
     ['protocol', 'source', 'subject'],
   );
   metrics.computed(
