@@ -78,7 +78,14 @@ export {
 export { isIdentityName } from './changes/identities';
 export { isUuid } from './changes/ids';
 
-export { agentTokenWrites, formerServerWrites, nodeNameProblem, planClaim, type Claim } from './invitations/claims';
+export {
+  agentTokenWrites,
+  dnsTokenWrite,
+  formerServerWrites,
+  nodeNameProblem,
+  planClaim,
+  type Claim,
+} from './invitations/claims';
 export {
   DEFAULT_INVITATION_MS,
   invitationEnd,

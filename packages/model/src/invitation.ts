@@ -36,6 +36,8 @@ export interface Welcome {
   readonly gossipKey: string;
   /** The secret of the agent's token; '' if it has one already, or creates its own as the first server. */
   readonly agentToken: string;
+  /** All agents share it, because only a global token finds the services of other datacenters. */
+  readonly dnsToken: string;
   /** For a server of a secondary datacenter; '' otherwise. */
   readonly replicationToken: string;
   /** Only servers get it. */
@@ -49,8 +51,9 @@ export const FOUNDING_SNAPSHOT_FILE = 'founding.snap';
 
 /** What the first server of a datacenter stores once it leads. Secret. */
 export interface Founding {
-  /** '' in a secondary datacenter, which has the primary's tokens. */
+  /** These two are '' in a secondary datacenter, which has the primary's global tokens. */
   readonly managementToken: string;
+  readonly dnsToken: string;
   readonly agentToken: string;
   readonly invitations: readonly Invitation[];
 }

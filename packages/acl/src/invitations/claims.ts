@@ -54,7 +54,7 @@ export const nodeNameProblem = (node: string): string | undefined =>
     ? undefined
     : 'a node name can have only lower-case letters, digits, and "-" or "_" between them';
 
-/** Returns the writes that give an agent its token for its node and for DNS, in the place of any former one. */
+/** Returns the writes that give an agent the token for its node, in the place of any former one. */
 export function agentTokenWrites(
   tables: ReadTables,
   { role, node, datacenter }: InvitedAgent,
@@ -65,7 +65,6 @@ export function agentTokenWrites(
     Description: `${DESCRIPTIONS[role]} ${node}`,
     Local: true,
     NodeIdentities: [{ NodeName: node, Datacenter: datacenter }],
-    TemplatedPolicies: [{ TemplateName: 'builtin/dns' }],
   };
   const accessor = agentAccessor(datacenter, node);
   const former = tokenWithAccessor(tables, accessor);
@@ -73,6 +72,11 @@ export function agentTokenWrites(
     ...(former ? [deleted(former)] : []),
     stored(tokenEntry(newToken(tables, given, { accessor, secret, nowMs }))),
   ];
+}
+
+export function dnsTokenWrite(tables: ReadTables, secret: string, nowMs: number): EntryCommand {
+  const given = { Description: 'DNS of the agents', TemplatedPolicies: [{ TemplateName: 'builtin/dns' }] };
+  return stored(tokenEntry(newToken(tables, given, { accessor: uuidOf('dns', secret), secret, nowMs })));
 }
 
 /** After a rebuild, the former servers are gone, and new ones may take their names. */

@@ -61,14 +61,15 @@ export async function agentSettings(
 }
 
 export interface WelcomeCollaborators extends SettingsCollaborators {
-  readonly replicationToken: () => string;
+  /** The server hands these of its own tokens on. */
+  readonly secretOf: (name: 'dns' | 'replication') => string;
 }
 
 /** What a server tells a machine that it has admitted. For the first server of a datacenter, `token` is the replication token. */
 export async function welcomeOf(
   config: AgentConfig,
   { invitation: { role, newDatacenter }, token }: { readonly invitation: Invitation; readonly token: string },
-  { view, membership, replicationToken }: WelcomeCollaborators,
+  { view, membership, secretOf }: WelcomeCollaborators,
 ): Promise<EnrolmentConfiguration> {
   const { primaryDatacenter } = config;
   const datacenter = newDatacenter ?? config.datacenter;
@@ -80,7 +81,8 @@ export async function welcomeOf(
     primaryServers: replicates ? await gossipAddresses(primaryDatacenter, membership, 'wan') : [],
     gossipKey: await gossipKey(config, membership),
     agentToken: newDatacenter ? '' : token,
-    replicationToken: newDatacenter ? token : replicates ? replicationToken() : '',
+    dnsToken: secretOf('dns'),
+    replicationToken: newDatacenter ? token : replicates ? secretOf('replication') : '',
     ...(role === 'server' && { ca }),
   };
   // The agent gets its certificate when it starts.

@@ -10,7 +10,7 @@ export interface Applicant extends Omit<Introduction, 'secret'> {
   readonly node: string;
 }
 
-/** Another attempt can help only if the server was `unavailable`. */
+/** A `foreign` server has no certificate of the pinned CA, and was told nothing. */
 export type JoinAnswer =
   | { readonly kind: 'welcome'; readonly welcome: Welcome; readonly authorities: readonly string[] }
   | { readonly kind: 'refused' | 'foreign' | 'unavailable'; readonly reason: string };

@@ -2,7 +2,14 @@ import { createReadStream, existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { duplexPair, type Duplex } from 'node:stream';
 import { text } from 'node:stream/consumers';
-import { agentTokenWrites, formerServerWrites, invitationEntry, serverSecret, tokenWithSecret } from '@tribune/acl';
+import {
+  agentTokenWrites,
+  dnsTokenWrite,
+  formerServerWrites,
+  invitationEntry,
+  serverSecret,
+  tokenWithSecret,
+} from '@tribune/acl';
 import type { AgentConfig } from '@tribune/config';
 import { FOUNDING_FILE, FOUNDING_SNAPSHOT_FILE, type Founding } from '@tribune/model';
 import { messageOf, sleep, type Clock, type Logger, type Startable } from '@tribune/platform';
@@ -44,7 +51,7 @@ export function withFounding(options: RaftServerOptions, founding: Founding | un
   return { ...options, bootstrap: true, accessControl };
 }
 
-/** Restores the backup, if there is one, stores the server's token and the first invitations, and deletes the files. */
+/** Restores the backup, if there is one, stores the first tokens and invitations, and deletes the files. */
 export class Founder implements Startable {
   isDone = false;
   private readonly stopping = new AbortController();
@@ -103,11 +110,12 @@ export class Founder implements Startable {
 
   private store(): Promise<boolean> {
     const { view, clock } = this.collaborators;
-    const { agentToken, invitations } = this.founding;
+    const { agentToken, dnsToken, invitations } = this.founding;
     const { nodeName: node, datacenter } = this.agent;
     const entries = [
       ...formerServerWrites(view.tables),
       ...agentTokenWrites(view.tables, { role: 'server', node, datacenter }, agentToken, clock.wallMs()),
+      ...(dnsToken === '' ? [] : [dnsTokenWrite(view.tables, dnsToken, clock.wallMs())]),
       ...invitations.map((one) => ({ type: 'entry-set', ...invitationEntry(one) }) as const),
     ];
     return writeAsServer(this.collaborators, whileNobodyJoins(view.tables, entries), ownChange(node, 'cluster init'));

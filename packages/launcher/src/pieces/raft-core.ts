@@ -46,7 +46,7 @@ export function raftCorePiece(input: CompositionInput, { gossip, federation, cat
     isTenancyOff: () => server.isTenancyOff,
     isFounding: () => founder?.isDone === false,
     audit: () => node.audit(),
-    replicationToken: () => tokens.secretOf('replication'),
+    secretOf: (name) => tokens.secretOf(name),
   }));
   let consul: ConsulAgents | undefined;
   let follower: ConsulFollower | undefined;

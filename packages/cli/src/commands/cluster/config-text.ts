@@ -49,7 +49,7 @@ const membership = ({ servers, primaryServers, datacenter, primaryDatacenter }: 
 const encryption = ({
   role,
   gossipKey,
-}: Welcome): string => `# Certificates come from the cluster's own CA, and are renewed by themselves.
+}: Welcome): string => `# Certificates come from the cluster's own CA, and the agent renews them.
 cluster_ca = true
 auto_encrypt {
   ${role === 'server' ? 'allow_tls' : 'tls'} = true
@@ -63,7 +63,7 @@ tls {
 }
 encrypt = ${quoted(gossipKey)}`;
 
-const access = ({ agentToken, replicationToken, datacenter, primaryDatacenter }: Welcome): string =>
+const access = ({ agentToken, dnsToken, replicationToken, datacenter, primaryDatacenter }: Welcome): string =>
   paragraph(
     'acl {',
     '  enabled        = true',
@@ -71,7 +71,7 @@ const access = ({ agentToken, replicationToken, datacenter, primaryDatacenter }:
     primaryDatacenter !== datacenter && '  enable_token_replication = true',
     '  tokens {',
     `    agent = ${quoted(agentToken)}`,
-    `    dns   = ${quoted(agentToken)}`,
+    dnsToken !== '' && `    dns   = ${quoted(dnsToken)}`,
     replicationToken !== '' && `    replication = ${quoted(replicationToken)}`,
     '  }',
     '}',

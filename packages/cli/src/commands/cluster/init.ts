@@ -85,7 +85,7 @@ async function found(
   const welcome: Welcome = {
     ...{ role: 'server', datacenter, primaryDatacenter: datacenter, domain: machine.choose('domain', '') ?? 'consul' },
     ...{ servers: [], primaryServers: [], serverPort: 0, gossipKey: ca.gossipKey || gossipKey },
-    ...{ agentToken: systemRandom.uuid(), replicationToken: '' },
+    ...{ agentToken: systemRandom.uuid(), dnsToken: systemRandom.uuid(), replicationToken: '' },
   };
   const config = configText(welcome, node, machine);
   const { invitations, report } = firstInvitations(machine.load(config), ca);
@@ -95,7 +95,7 @@ async function found(
     throw new CommandError(`${tokenFile} exists already. Move it away, or name another file with -token-sink-file.`);
   files.savePending({ managementToken, report: `${tokenReport(tokenFile)}\n\n${report}` });
   saveToken(tokenFile, managementToken);
-  const founding = { managementToken, agentToken: welcome.agentToken, invitations };
+  const founding = { managementToken, agentToken: welcome.agentToken, dnsToken: welcome.dnsToken, invitations };
   await files.install(config, { ca, authorities: trustedCertificates(ca), founding, snapshot: backup?.read() });
 }
 

@@ -15,6 +15,8 @@ import { MachineFiles } from './machine-files';
 import { startAgent } from './start-agent';
 
 const PATIENCE_MS = 30_000;
+/** After a rotation, the servers take some seconds to show the new CA. */
+const ROTATION_MS = 10_000;
 const RETRY_MS = 500;
 
 export const clusterJoin = command({
@@ -73,7 +75,12 @@ class Joining {
     const config = configText(welcome, node, machine);
     const loaded = machine.load(config);
     const first = isFirst ? firstInvitations(loaded, welcome.ca!) : undefined;
-    const founding = first && { managementToken: '', agentToken: welcome.agentToken, invitations: first.invitations };
+    const founding = first && {
+      managementToken: '',
+      dnsToken: '',
+      agentToken: welcome.agentToken,
+      invitations: first.invitations,
+    };
     if (first) files.savePending({ claim, report: first.report });
     await files.install(config, { ca: welcome.ca, authorities, founding });
     terminal.print(`${node} is ${welcome.role === 'server' ? 'a server' : 'a client agent'} of ${welcome.datacenter}.`);
@@ -109,18 +116,18 @@ class Joining {
   }
 
   private async ask(applicant: Applicant): Promise<Extract<JoinAnswer, { kind: 'welcome' }>> {
-    const untilMs = foregroundClock.monotonicMs() + PATIENCE_MS;
+    const startedMs = foregroundClock.monotonicMs();
     for (;;) {
       const failures: string[] = [];
-      let mayRecover = false;
+      let patienceMs = ROTATION_MS;
       for (const address of this.invitation.servers) {
         const answer = await askToJoin(this.invitation, address, applicant);
         if (answer.kind === 'welcome') return answer;
         if (answer.kind === 'refused') throw new Error(answer.reason);
-        mayRecover ||= answer.kind === 'unavailable';
+        if (answer.kind === 'unavailable') patienceMs = PATIENCE_MS;
         failures.push(`${address}: ${answer.reason}`);
       }
-      if (!mayRecover || foregroundClock.monotonicMs() > untilMs) throw new Error(failures.join('; '));
+      if (foregroundClock.monotonicMs() - startedMs > patienceMs) throw new Error(failures.join('; '));
       this.terminal.showStatus?.(`Waiting for ${failures[0]}`);
       await sleep(foregroundClock, RETRY_MS);
       this.terminal.showStatus?.('');
