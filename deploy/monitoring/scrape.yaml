@@ -1,4 +1,4 @@
-# A configuration for Prometheus that scrapes three servers with TLS and ACLs.
+# A configuration for Prometheus that scrapes all agents, with TLS and ACLs.
 # Put alerts.yaml, the cluster's ca.pem and a file with the token beside it.
 rule_files: [alerts.yaml]
 
@@ -10,8 +10,13 @@ scrape_configs:
     scheme: https
     tls_config:
       ca_file: ca.pem
-      server_name: server.dc1.consul # Every server's certificate has this name.
+      server_name: localhost # The certificates of all agents have this name.
     authorization:
       credentials_file: tribune.token
+    # The agent on this machine names all agents.
+    http_sd_configs:
+      - url: http://127.0.0.1:8500/v1/catalog/prometheus/agents?stale
+        authorization: { type: Bearer, credentials_file: tribune.token }
+    # The servers are scraped even if that fails.
     static_configs:
       - targets: ["10.0.0.11:8501", "10.0.0.12:8501", "10.0.0.13:8501"]

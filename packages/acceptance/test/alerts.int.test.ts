@@ -93,7 +93,9 @@ describeClient('the shipped alerts in Prometheus (Debian)', ['prometheus', 'apt-
   async function startPrometheus() {
     const targets = `targets: ${JSON.stringify(cluster.servers.map(targetOf))}`;
     const path = join(folder, 'scrape.yaml');
-    writeFileSync(path, readFileSync(path, 'utf8').replace(/targets: .*/, targets));
+    // These servers have ports of their own, so they are only listed.
+    const listed = readFileSync(path, 'utf8').replace(/ +http_sd_configs:\n.*\n.*\n/, '');
+    writeFileSync(path, listed.replace(/targets: .*/, targets));
     const port = await freePort();
     const flags = ['--config.file=scrape.yaml', '--storage.tsdb.path=data', `--web.listen-address=127.0.0.1:${port}`];
     prometheus = new RunningClient('prometheus', flags, { cwd: folder, environment });

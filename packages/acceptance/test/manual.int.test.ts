@@ -11,6 +11,9 @@ const NOT_RUN = [
   ['install', '', 'installs as root; `npm run test:hosts` runs them'],
   ['cluster', '', 'needs four machines; `npm run test:hosts` runs them'],
   ['production', '', 'needs four machines; `npm run test:hosts` runs them'],
+  ['manual-setup', '', 'needs four machines; `npm run test:hosts` runs them'],
+  ['servers', '# On ', 'needs four machines; `npm run test:hosts` runs them'],
+  ['datacenters', '# On ', 'needs five machines; `npm run test:hosts` runs them'],
   ['components', '', 'uses fixed ports; five-processes.int.test.ts and `npm run test:containers` cover them'],
   ['apply', '', 'cli/test/apply.slow.int.test.ts runs them'],
   ['containers', '', 'needs a container engine; `npm run test:containers` runs them'],
@@ -92,9 +95,9 @@ describe('the commands of the manual, on an agent without ACLs', () => {
       /^\{"pool": 80\}$/m,
     ],
     [
-      // cli/test/encrypted-snapshot.slow.int.test.ts runs the lines that need keys.
+      // cli/test/encrypted-snapshot.slow.int.test.ts runs the lines that need keys, and the host lab the rebuild.
       'a backup and its restore',
-      without(blocks.claim('backup'), /-recipient|-identity/)
+      without(blocks.claim('backup'), /-recipient|-identity|tribune cluster/)
         .replace(/ \/backups/g, ' backups')
         .replace('tribune snapshot list', 'tribune snapshot agent -interval=0 -local-path=backups\n$&'),
       /Saved and verified.*Restored.*Restored/s,

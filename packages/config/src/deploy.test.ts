@@ -21,14 +21,6 @@ test('the example server is one of three', () => {
   });
 });
 
-test('the first server of the Debian package works alone, and later files change it', () => {
-  const debian = join(deploy, 'packages/debian');
-  const files = ['first-server.hcl', 'tribune.hcl'].flatMap((name) => ['-config-file', join(debian, name)]);
-  const alone = { mode: 'server', bootstrap: true, bindHost: '127.0.0.1', keys: { data_dir: '/var/lib/tribune' } };
-  expect(load(...files)).toMatchObject(alone);
-  expect(load(...files, '-hcl', 'bind_addr = "10.0.0.11"')).toMatchObject({ ...alone, bindHost: '10.0.0.11' });
-});
-
 test('the example client runs the example service', () => {
   const config = load('-config-dir', join(deploy, 'client'), '-config-dir', join(deploy, 'services'));
   expect(config).toMatchObject({ mode: 'client', leaveOnTerminate: true });

@@ -39,7 +39,6 @@ export function debianPackage(build, arch) {
     // `postinst` copies this file once. As a conffile, any change of it would stop upgrades at a question of dpkg.
     .copy(deploy('packages/debian/tribune.hcl'), 'usr/share/tribune/tribune.hcl')
     .directory('etc/tribune.d')
-    .copy(deploy('packages/debian/first-server.hcl'), 'usr/share/tribune/first-server.hcl')
     .copy(deploy('packages/debian/lintian-overrides'), 'usr/share/lintian/overrides/tribune');
   tree.include(exampleFiles(), 'usr/share/doc/tribune/examples');
   const licences = { 'node-licence.gz': node.get('LICENSE'), 'third-party-licences.gz': thirdPartyLicences() };

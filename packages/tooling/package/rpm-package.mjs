@@ -39,7 +39,6 @@ export function rpmPackage(build, arch) {
     .include(completionFiles('tribune', 'site-functions'), 'usr/share')
     .copy(deploy('systemd/tribune.service'), 'usr/lib/systemd/system/tribune.service')
     .copy(deploy('packages/debian/tribune.hcl'), 'etc/tribune.d/tribune.hcl')
-    .copy(deploy('packages/debian/first-server.hcl'), 'usr/share/tribune/first-server.hcl')
     .copy(join(root, 'CHANGELOG.md'), 'usr/share/doc/tribune/CHANGELOG.md')
     .copy(join(root, 'LICENSE'), 'usr/share/licenses/tribune/LICENSE')
     .add('usr/share/licenses/tribune/node', nodeRuntime(arch).get('LICENSE'))

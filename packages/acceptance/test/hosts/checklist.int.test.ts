@@ -7,11 +7,11 @@ import { run } from '../../src/client-program';
 import { CHECKLIST, CHECKLIST_SETTINGS, WORKERS } from '../../src/lab/checklist';
 import { READS, unexpected } from '../../src/lab/hosts/application';
 import { ADD_SERVICE, ARTIFACTS, bootWithReleases, installation, WITH_NODE } from '../../src/lab/hosts/artifacts';
+import { Reader, START_OVER } from '../../src/lab/hosts/reader';
 import { prints } from '../../src/lab/shell';
 import { ManualBlocks } from '../../src/manual-blocks';
 
 const blocks = new ManualBlocks();
-const PLACES = { 'each server': /^server-/, 'each machine': /./ };
 const SINGLE = '# On a single machine';
 const API = 'http://127.0.0.1:8500';
 const FROM_GIT = { prepare: WITH_NODE, install: `cp -a /mnt/git/* /usr/local/\n${ADD_SERVICE}` };
@@ -24,12 +24,13 @@ async function installFromGit(prefix) {
 }
 
 describe.each(Object.entries({ ...ARTIFACTS, 'an installation from git': FROM_GIT }))('%s', (_name, artifact) => {
-  let git, cluster, first, web, application;
+  let git, cluster, first, web, application, reader;
 
   beforeAll(async () => {
     git = mkdtempSync(join(tmpdir(), 'tribune-from-git-'));
     if (artifact === FROM_GIT) await installFromGit(git);
     ({ first, web } = cluster = await bootWithReleases({ git }));
+    reader = new Reader(cluster);
     await cluster.onAll(installation(artifact));
     await first.run(blocks.claim('install', 'sha256sum'));
   });
@@ -37,21 +38,6 @@ describe.each(Object.entries({ ...ARTIFACTS, 'an installation from git': FROM_GI
     await cluster?.lab.dispose();
     rmSync(git, { recursive: true });
   });
-
-  /** Runs each block where its first line says. Like a reader, it waits for an election before it goes on. */
-  async function follow(scripts, afterEach = async () => undefined) {
-    for (const script of scripts) {
-      const [, place] = /^# On (.*)/.exec(script);
-      const chosen = cluster.hosts.filter(({ name }) => PLACES[place]?.test(name) ?? name === place);
-      expect(chosen).not.toEqual([]);
-      const starts = /systemctl (enable|restart)/.test(script);
-      for (const host of chosen) {
-        await host.run(script);
-        if (starts) await afterEach();
-      }
-      if (starts) for (const server of cluster.servers) await prints(server, `curl -s ${API}/readyz`, /^ready/);
-    }
-  }
 
   async function expectCluster() {
     await cluster.healthy();
@@ -67,35 +53,33 @@ describe.each(Object.entries({ ...ARTIFACTS, 'an installation from git': FROM_GI
     await first.run('systemctl stop dev');
   });
 
-  if (!artifact.install.includes(ADD_SERVICE))
-    test('a single server, and the start over', async () => {
-      expect(await first.run(blocks.claim('cluster', SINGLE))).toContain('Success! Data written to: color');
-      await first.run('systemctl stop tribune; rm -r /etc/tribune.d/first-server.hcl /var/lib/tribune/*');
-    });
+  test('a single server, and the start over', async () => {
+    expect(await first.run(blocks.claim('cluster', SINGLE))).toContain('Success! Data written to: color');
+    await first.run(`${START_OVER}; rm management.token`);
+  });
 
   test('the cluster guide ends with three servers, a client agent, a service and the web UI', async () => {
-    await follow(blocks.of('cluster').filter((script) => !script.startsWith(SINGLE)));
+    await reader.follow(blocks.of('cluster').filter((script) => !script.startsWith(SINGLE)));
     await expectCluster();
   });
 
-  test('the production guide ends with TLS, ACLs, an audit log, a backup and a scrape', async () => {
-    const scripts = blocks.of('production');
-    const interrupting = scripts.findIndex((script) => script.includes('audit.hcl'));
-    await follow(scripts.slice(0, interrupting));
-    await expectCluster();
-    // The next restarts of the guide also apply the settings for the checklist.
-    for (const server of cluster.servers) {
-      await server.write('/etc/tribune.d/checklist.json', { ...CHECKLIST_SETTINGS, enable_syslog: true });
-      await server.run(blocks.claim('migrate', 'ping_group_range'));
-    }
+  test('the production guide ends with a backup and a scrape of all agents', async () => {
+    await reader.follow(blocks.of('production'));
     application = await cluster.applicationOn(web);
-    const failures = await application.during(() => follow(scripts.slice(interrupting), () => cluster.healthy()));
+    const failures = await application.during(async () => {
+      for (const server of cluster.servers) {
+        await server.write('/etc/tribune.d/checklist.json', { ...CHECKLIST_SETTINGS, enable_syslog: true });
+        await server.run(`${blocks.claim('migrate', 'ping_group_range')}\nsystemctl restart tribune`);
+        await prints(server, `curl -s ${API}/readyz`, /^ready/);
+        await cluster.healthy();
+      }
+    });
     expect(unexpected(failures)).toEqual([]);
     expect(await web.run(`curl -s -X PUT ${API}/v1/kv/color`)).toContain('Permission denied');
     await prints(web, 'cat /var/log/tribune/audit.json', /\/v1\/kv\/color/);
     expect(await first.run('tribune info')).toMatch(/encrypted = true/);
     await web.start('scrape', 'exec prometheus --config.file=scrape.yaml');
-    await prints(web, `promtool query instant http://127.0.0.1:9090 'sum(up)'`, /=> 3 /);
+    await prints(web, `promtool query instant http://127.0.0.1:9090 'sum(up)'`, /=> 4 /);
     await web.run('systemctl stop scrape');
     expect(await first.run('tribune snapshot restore backup.snap')).toContain('Restored');
   });
@@ -114,7 +98,7 @@ describe.each(Object.entries({ ...ARTIFACTS, 'an installation from git': FROM_GI
   });
 
   test.each(Object.entries(CHECKLIST))('%s', (_check, check) =>
-    check({ shell: first, address: first.address, caFile: 'ca.pem', log: () => first.journal() }),
+    check({ shell: first, address: first.address, caFile: '/var/lib/tribune/ca.pem', log: () => first.journal() }),
   );
 
   test('it writes to syslog', () => prints(first, 'journalctl _TRANSPORT=syslog', /agent running/));
