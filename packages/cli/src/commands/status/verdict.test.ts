@@ -6,13 +6,13 @@ const inHours = (hours: number): string => new Date(NOW_MS + hours * 3_600_000).
 const certificate = (Source: string, hours: number) => ({ Source, ExpiresAt: inHours(hours) });
 
 function healthy() {
-  const names = ['a', 'b'];
+  const names = ['a', 'b', 'c'];
   const holder = (Node: string) => ({ ID: Node, Node, Certificates: [certificate('issued', 40)], Problems: [] });
   const server = (ID: string) => ({ ID, Name: ID, Status: ID === 'a' ? 'leader' : 'voter', Healthy: true });
   const disk = (ID: string) => ({ ID, Answered: true, DiskFreeBytes: 4_096, DiskRequiredBytes: 1_024 });
   return {
     leader: { value: '10.0.0.1:8300' },
-    autopilot: { value: { FailureTolerance: 0, Servers: { a: server('a'), b: server('b') } } },
+    autopilot: { value: { FailureTolerance: 1, Servers: { a: server('a'), b: server('b'), c: server('c') } } },
     disks: { value: names.map(disk) },
     cluster: { value: { Servers: names.map(holder), Versions: { '1.0.0': 3 }, LastSnapshotAt: inHours(-1) } },
     agent: { value: holder('client') },
@@ -35,6 +35,8 @@ test.each([
     (r) => Object.assign(r.autopilot.value.Servers.a, { Status: 'voter', Healthy: false }),
   ],
   ['The cluster has no leader.', (r) => Object.assign(r, { autopilot: { failure: '500' }, leader: { value: '' } })],
+  [expect.stringMatching(/^Only two servers vote/), (r) => delete r.autopilot.value.Servers.c],
+  [expect.stringMatching(/^Only two servers vote/), (r) => (r.autopilot.value.Servers.c.Status = 'non-voter')],
   ['The server b is not healthy.', (r) => (r.autopilot.value.Servers.b.Healthy = false)],
   ['The server b does not respond.', (r) => (r.disks.value[1] = { ID: 'b', Answered: false })],
   [
@@ -69,7 +71,7 @@ test.each([
   [/^The disks: no$/, (r) => (r.disks = { failure: 'no' })],
   [/versions, the servers' certificates, the last backup: no$/, (r) => (r.cluster = { failure: 'no' })],
   [/^This agent's certificates: no$/, (r) => (r.agent = { failure: 'no' })],
-  [/^The certificates of b: .*older version/, (r) => r.cluster.value.Servers.pop()],
+  [/^The certificates of b: .*older version/, (r) => r.cluster.value.Servers.splice(1, 1)],
   [/^The disk of b: /, (r) => delete r.disks.value[1].DiskFreeBytes],
   [/^The last backup: .*away/, (r) => delete r.cluster.value.LastSnapshotAt],
 ])('what could not be read is not well: %s', (unknown, change) => {

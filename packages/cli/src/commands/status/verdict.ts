@@ -39,6 +39,7 @@ export function verdictOn(overview: Overview, readings: Readings, standards: Sta
   const problems = new Set([
     ...(overview.Leader === null ? ['The cluster has no leader.'] : []),
     ...(overview.Servers ?? []).flatMap(serverProblems),
+    ...voterProblems(overview.Servers ?? []),
     ...memberProblems(readings),
     ...certificateProblems(readings, standards.nowMs),
     ...backupProblems(readings, standards),
@@ -69,6 +70,12 @@ function serverProblems({
     ...(free < 2 * required ? [`The disk of ${Node} is ${free < required ? '' : 'nearly '}full: ${space()}.`] : []),
   ];
 }
+
+/** This is what remains if one of three servers leaves or loses its vote, while all that vote are healthy. */
+const voterProblems = (servers: readonly Server[]): readonly string[] =>
+  servers.filter(({ Role }) => Role !== 'non-voter').length === 2
+    ? ['Only two servers vote, so writes stop if either fails.']
+    : [];
 
 const memberProblems = ({ autopilot, cluster }: Readings): readonly string[] => [
   ...(autopilot.value?.ForeignServers ?? []).map(({ Name }) => `The server ${Name} belongs to another cluster.`),
