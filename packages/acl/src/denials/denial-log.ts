@@ -14,12 +14,15 @@ export interface Denial {
   readonly atMs: number;
 }
 
+/** The times, by the lack as JSON. That is a copy, whereas a name can be a slice that keeps a whole request in memory. */
+type Times = BoundedMap<string, number>;
+
 interface OfToken {
-  /** The times, by the lack as JSON. That is a copy, whereas a name can be a slice that keeps a whole request in memory. */
-  readonly times: BoundedMap<string, number>;
-  /** A cached response brings the same list each time. */
-  last: readonly Lack[];
-  lastMs: number;
+  readonly refused: Times;
+  /** Two lists can hide enough to displace all refusals, so these are kept apart. */
+  readonly filtered: Times;
+  /** When each list was noted. A cached response brings the same one each time. */
+  readonly lists: WeakMap<readonly Lack[], number>;
 }
 
 /** The permissions that tokens have lacked most recently. */
@@ -33,25 +36,25 @@ export class DenialLog {
   note(token: string, lacks: readonly Lack[], nowMs: number): readonly Lack[] {
     if (lacks.length === 0) return NO_LACKS;
     const own = this.tokens.use(token) ?? this.add(token);
-    if (own.last === lacks && this.isRecent(own.lastMs, nowMs)) return NO_LACKS;
-    own.last = lacks.some((lack) => !lack.isFiltered || isLong(lack)) ? NO_LACKS : lacks;
-    own.lastMs = nowMs;
+    if (this.isRecent(own.lists.get(lacks), nowMs)) return NO_LACKS;
+    if (lacks[0]!.isFiltered) own.lists.set(lacks, nowMs);
     return lacks.map(shortened).filter((lack) => {
-      const key = JSON.stringify(lack);
-      if (this.isRecent(own.times.use(key), nowMs)) return false;
-      own.times.set(key, nowMs);
+      const [times, key] = [lack.isFiltered ? own.filtered : own.refused, JSON.stringify(lack)];
+      if (this.isRecent(times.use(key), nowMs)) return false;
+      times.set(key, nowMs);
       return true;
     });
   }
 
   all(): readonly Denial[] {
-    return [...this.tokens].flatMap(([token, { times }]) =>
-      [...times].map(([key, atMs]) => ({ token, lack: JSON.parse(key) as Lack, atMs })),
+    return [...this.tokens].flatMap(([token, { refused, filtered }]) =>
+      [...refused, ...filtered].map(([key, atMs]) => ({ token, lack: JSON.parse(key) as Lack, atMs })),
     );
   }
 
   private add(token: string): OfToken {
-    const own = { times: new BoundedMap<string, number>({ sizeMax: LACKS_PER_TOKEN_MAX }), last: NO_LACKS, lastMs: 0 };
+    const times = (): Times => new BoundedMap({ sizeMax: LACKS_PER_TOKEN_MAX });
+    const own: OfToken = { refused: times(), filtered: times(), lists: new WeakMap() };
     this.tokens.set(token, own);
     return own;
   }

@@ -85,6 +85,20 @@ describe('the log', () => {
     expect(log.all()).toHaveLength(256);
   });
 
+  test('lets no list displace a refusal', () => {
+    const log = new DenialLog(1);
+    log.note('t', key('refused'), 0);
+    for (let at = 0; at < 100; at++) log.note('t', [lackOf(toRead.key(`k${at}`), { isFiltered: true })], at);
+    expect(log.all()).toHaveLength(33);
+    expect(log.all()[0]).toMatchObject({ lack: { name: 'refused' } });
+  });
+
+  test('notes the list of a cached response again after a while', () => {
+    const log = new DenialLog(1_000);
+    const list = [lackOf(toRead.key('a'), { isFiltered: true })];
+    expect([0, 999, 1_000].map((ms) => log.note('t', list, ms).length)).toEqual([1, 0, 1]);
+  });
+
   test('shortens a long name to a prefix', () => {
     const [lack] = new DenialLog(1).note('t', key(`a${'😀'.repeat(9_999)}`), 0);
     expect(lack).toMatchObject({ name: `a${'😀'.repeat(127)}`, isPrefix: true });

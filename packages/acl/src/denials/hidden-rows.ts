@@ -19,7 +19,7 @@ export type HiddenRow =
 export const HIDDEN_ROWS_MAX = 16;
 
 /** Returns what the rules lack of the permissions for the first hidden objects. */
-export function lacksAmong(authorizer: Authorizer, needed: readonly Requirement[]): readonly Lack[] {
+export function lacksAmong(authorizer: Authorizer, needed: Iterable<Requirement>): readonly Lack[] {
   const lacks: Lack[] = [];
   for (const requirement of needed) {
     if (may(authorizer, requirement)) continue;

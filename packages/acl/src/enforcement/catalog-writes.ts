@@ -19,6 +19,7 @@ import {
 } from '@tribune/state-store';
 import { ANY_NAMESPACE, isSameTenant, tenantOf, type StoredName } from '@tribune/tenancy';
 import { forbidden } from '../access-error';
+import { lackOf } from '../denials/lack';
 import type { Requirement } from '../authorizer';
 import { enforce, type Grant } from '../grant';
 import { enforceEnvoyCode } from './envoy-code';
@@ -85,7 +86,9 @@ export function enforceInstance(grant: Grant, instance: GivenInstance, { service
   enforceEnvoyCode(grant, proxy, service);
   const replaced = services.get(node, id);
   // The answer must not tell which service has this id.
-  if (replaced && !grant.authorizer.allows('service', 'write', replaced.service)) throw forbidden();
+  if (!replaced || grant.authorizer.allows('service', 'write', replaced.service)) return;
+  grant.noteLacks?.([lackOf(toWrite.instance(replaced))]);
+  throw forbidden();
 }
 
 /** The permission is checked for the service, so its id and its node must not belong to another tenant. */

@@ -1,11 +1,12 @@
 import { overrideOf, type ReadTables, type TxnError, type TxnOperation, type TxnResult } from '@tribune/state-store';
 import { AccessError, forbidden } from '../access-error';
-import type { Authorizer } from '../authorizer';
+import type { Requirement } from '../authorizer';
+import { lacksAmong } from '../denials/hidden-rows';
 import { enforce, type Grant } from '../grant';
 import { enforceCheck, enforceInstance, enforceNode, enforceOverride } from './catalog-writes';
 import { enforceKeyWrite } from './key-writes';
 import { toRead, toWrite, may } from './requirement';
-import { canReadRow, shownCheck } from './row-access';
+import { shownCheck } from './row-access';
 
 type Operation<K extends TxnOperation['kind']> = Extract<TxnOperation, { readonly kind: K }>;
 
@@ -22,22 +23,24 @@ export function transactionErrors(grant: Grant, operations: readonly TxnOperatio
   });
 }
 
-export const visibleResults = (authorizer: Authorizer, results: readonly TxnResult[]): readonly TxnResult[] =>
-  results
-    .filter((result) => isVisible(authorizer, result))
-    .map((result) => (result.kind === 'check' ? { ...result, check: shownCheck(authorizer, result.check) } : result));
+export function visibleResults(grant: Grant, results: readonly TxnResult[]): readonly TxnResult[] {
+  const { authorizer } = grant;
+  const visible = results.filter((result) => may(authorizer, neededFor(result)));
+  if (visible.length < results.length) grant.noteLacks?.(lacksAmong(authorizer, results.values().map(neededFor)));
+  return visible.map((one) => (one.kind === 'check' ? { ...one, check: shownCheck(authorizer, one.check) } : one));
+}
 
-function isVisible(authorizer: Authorizer, result: TxnResult): boolean {
+function neededFor(result: TxnResult): Requirement {
   switch (result.kind) {
     case 'kv':
-      return canReadRow(authorizer, 'kv', result.entry);
+      return toRead.key(result.entry.key);
     case 'node':
-      return canReadRow(authorizer, 'nodes', result.node);
+      return toRead.node(result.node.node);
     // As in Consul, a transaction shows an instance without a permission for its node.
     case 'service':
-      return may(authorizer, toRead.instance(result.service));
+      return toRead.instance(result.service);
     case 'check':
-      return may(authorizer, toRead.check(result.check));
+      return toRead.check(result.check);
   }
 }
 

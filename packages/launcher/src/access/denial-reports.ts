@@ -28,7 +28,10 @@ export class DenialReports {
   readonly noteLacks = (secret: string, lacks: readonly Lack[]): void => {
     const news = this.reported.note(secret, lacks, this.clock.monotonicMs());
     if (news.length === 0) return;
-    this.waiting.set(secret, [...(this.waiting.get(secret) ?? []), ...news].slice(-LACKS_PER_TOKEN_MAX));
+    const refusalsLast = [...(this.waiting.get(secret) ?? []), ...news].sort(
+      (a, b) => Number(b.isFiltered) - Number(a.isFiltered),
+    );
+    this.waiting.set(secret, refusalsLast.slice(-LACKS_PER_TOKEN_MAX));
     if (!this.timer) this.schedule();
   };
 

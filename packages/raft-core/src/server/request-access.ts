@@ -4,6 +4,7 @@ import {
   enforce,
   may,
   toWrite,
+  onTrial,
   serverSecret,
   tokenDirectory,
   vetCommand,
@@ -78,7 +79,9 @@ export class RequestAccess {
       const grant = this.control.resolve(write.by.token ?? '');
       // Nothing to check, so nothing to decode.
       if (grant.authorizer.isUnlimited) return undefined;
-      const outcome = vetCommand(grant, write.command, this.view.tables);
+      // Until the servers have their token, their own entries come without one. That is no denial of the anonymous token.
+      const isTooEarly = !write.by.token && write.by.origin.address === '' && write.command.type === 'entry-set';
+      const outcome = vetCommand(isTooEarly ? onTrial(grant) : grant, write.command, this.view.tables);
       return outcome && { kind: 'applied', revision: this.view.revision, outcome: encodeOutcome(outcome) };
     } catch (error) {
       return { kind: 'refused', reason: sentenceOf(error), retryable: false, denied: true };
@@ -89,7 +92,7 @@ export class RequestAccess {
   visible(token: string, results: readonly TxnResult[]): readonly TxnResult[] | null {
     if (!this.control.isEnabled || results.length === 0) return results;
     try {
-      return visibleResults(this.control.resolve(token).authorizer, results);
+      return visibleResults(this.control.resolve(token), results);
     } catch (error) {
       sentenceOf(error);
       return null;

@@ -1,5 +1,15 @@
 import { Injectable } from '@nestjs/common';
-import { denied, isOwnedBy, may, tenantOfEntry, toRead, type AccessControl, type Grant } from '@tribune/acl';
+import {
+  denied,
+  isOwnedBy,
+  lacksAmong,
+  may,
+  tenantOfEntry,
+  toRead,
+  type AccessControl,
+  type Grant,
+  type Lack,
+} from '@tribune/acl';
 import { HttpError } from '@tribune/platform/http-error';
 import { latestEntryIndex, type EntryRow, type ReadTables } from '@tribune/state-store';
 import { ANY_NAMESPACE } from '@tribune/tenancy';
@@ -19,6 +29,7 @@ export interface Listed {
   readonly rows: readonly EntryRow[];
   /** Whether objects of namespaces that the token may not read were left out. */
   readonly isFiltered: () => boolean;
+  readonly lacks?: () => readonly Lack[];
 }
 
 /**
@@ -39,8 +50,10 @@ export function listed(
   if (tenant.namespace !== ANY_NAMESPACE) return { index, rows: own, isFiltered: () => false };
   const { authorizer } = grant;
   if (!authorizer.allowsAny('acl', 'read', tenant)) throw denied(grant, toRead.acl(tenant));
-  const rows = own.filter((row) => may(authorizer, toRead.acl(tenantOfEntry(row))));
-  return { index, rows, isFiltered: () => rows.length < own.length };
+  const neededFor = (row: EntryRow) => toRead.acl(tenantOfEntry(row));
+  const rows = own.filter((row) => may(authorizer, neededFor(row)));
+  const lacks = () => lacksAmong(authorizer, own.values().map(neededFor));
+  return { index, rows, isFiltered: () => rows.length < own.length, lacks };
 }
 
 export interface AclRead {

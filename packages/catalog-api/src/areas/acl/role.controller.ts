@@ -38,11 +38,11 @@ export class RoleController {
     return this.reads.serve(call, {
       evaluate: (tables, grant) => {
         if (policy !== '') checkId(policy);
-        const { rows: all, isFiltered } = listed(call, KIND, tables, grant);
+        const { rows: all, isFiltered, lacks } = listed(call, KIND, tables, grant);
         const rows = policy === '' ? all : all.filter((row) => hasPolicy(row, policy));
         const roles = byName(rows, (row) => roleOf(row).Name).map((row) => roleJson(tables, row, call.hasTenants));
         const index = latestEntryIndex(tables, SHOWN_KINDS);
-        return { index, isFiltered, watch: WATCH, content: { kind: 'json', value: roles } };
+        return { index, isFiltered, lacks, watch: WATCH, content: { kind: 'json', value: roles } };
       },
     });
   }

@@ -61,14 +61,14 @@ export class TokenController {
     return this.reads.serve(call, {
       evaluate: (tables, grant) => {
         const { isSelected, candidates } = tokenFilter(call.query, tables);
-        const { rows, isFiltered } = listed(call, KIND, tables, grant, candidates);
+        const { rows, isFiltered, lacks } = listed(call, KIND, tables, grant, candidates);
         const toJson = (row: EntryRow) => ({
           ...tokenJson(tables, row, seesSecret(grant, row), call.hasTenants),
           ...uses?.membersOf(tables, row),
         });
         const isListed = (row: EntryRow) =>
           isSelected(row) && !this.tokens.isExpired(row) && (uses?.isSelected(tables, row) ?? true);
-        return { ...followed(tables, uses), isFiltered, content: listOf(rows, isListed, toJson) };
+        return { ...followed(tables, uses), isFiltered, lacks, content: listOf(rows, isListed, toJson) };
       },
       variant: uses?.variant,
     });

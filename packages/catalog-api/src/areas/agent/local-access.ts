@@ -186,6 +186,6 @@ export async function visible<T>(
   const { authorizer } = grant;
   if (authorizer.isUnlimited) return { rows: all, headers: [] };
   const rows = all.filter((row) => may(authorizer, neededFor(row)));
-  if (rows.length < all.length) grant.noteLacks?.(lacksAmong(authorizer, all.map(neededFor)));
+  if (rows.length < all.length) grant.noteLacks?.(lacksAmong(authorizer, all.values().map(neededFor)));
   return { rows, headers: rows.length < all.length && isToldOfHidden(grant) ? HIDDEN_ROWS : [] };
 }

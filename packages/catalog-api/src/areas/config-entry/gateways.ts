@@ -1,4 +1,4 @@
-import { may, toRead, VisibleTables, type Grant } from '@tribune/acl';
+import { lacksAmong, may, NO_LACKS, toRead, VisibleTables, type Grant } from '@tribune/acl';
 import {
   apiGateway,
   gatewayServiceRecord,
@@ -82,9 +82,10 @@ export function gatewayServicesOf(
   { authorizer }: Grant,
   hasTenants: boolean,
 ): Evaluated {
-  let hasHidden = false;
+  let lacks = NO_LACKS;
   return {
-    isFiltered: () => hasHidden,
+    isFiltered: () => lacks.length > 0,
+    lacks: () => lacks,
     index: Math.max(entriesIndex(tables), registrationsIndex(tables, gateway)),
     watch: [...ENTRY_WATCHES, 'services'],
     content: {
@@ -94,7 +95,8 @@ export function gatewayServicesOf(
         const all = tables instanceof VisibleTables ? tables.all : tables;
         const links = await gatewayLinks(frozenTables(all), run, gateway);
         const visible = links.filter(({ Service }) => may(authorizer, toRead.service(Service.Name)));
-        hasHidden = visible.length < links.length;
+        const needed = links.values().map(({ Service }) => toRead.service(Service.Name));
+        lacks = lacksAmong(authorizer, needed);
         return { kind: 'json', value: visible.map((one) => gatewayServiceRecord.print(one, hasTenants)) };
       },
     },

@@ -1,5 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
-import { enforce, may, toRead, toWrite, type Grant } from '@tribune/acl';
+import { enforce, may, lackOf, toRead, toWrite, type Grant } from '@tribune/acl';
 import {
   decideConnection,
   exactIntention,
@@ -38,7 +38,7 @@ import { decodeBytes } from '../../http/decode-body';
 import type { CatalogApiOptions } from '../../http/options';
 import type { QueryRun } from '../../http/queries/query-run';
 import { OPTIONS } from '../../http/tokens';
-import { readsIntention } from './intention-access';
+import { lacksForIntentions, readsIntention } from './intention-access';
 import { checkedPair, matchedName, withLegacyNames, writtenPair } from './intention-names';
 import { intentionJson, intentionRows } from './intention.json';
 import { IntentionService } from './intention.service';
@@ -62,14 +62,15 @@ export class IntentionController {
       const stored = listIntentions(entries.stored(serviceIntentions).filter(({ entry }) => isListed(entry.Name)));
       const all = stored.filter((one) => readsIntention(grant, one));
       const isFiltered = (): boolean => all.length < stored.length;
+      const lacks = () => lacksForIntentions(grant, stored);
       const listed = (kept: readonly Intention[]): Content => ({
         kind: 'list',
         rows: kept,
         encode: intentionRows.encoder(call.hasTenants),
       });
-      if (!filter) return { content: listed(all), isFiltered };
+      if (!filter) return { content: listed(all), isFiltered, lacks };
       const make = (run: QueryRun) => chain(filter.select(all, shownIntention, run), listed);
-      return { content: { kind: 'deferred', make }, isFiltered };
+      return { content: { kind: 'deferred', make }, isFiltered, lacks };
     };
     return this.read(call, 'session', FILTERED, evaluate);
   }
@@ -191,7 +192,10 @@ export class IntentionController {
     return this.read(call, 'plain', FILTERED, (entries, grant) => {
       const intention = find(entries);
       if (!intention) return { content: { kind: 'notFound', sentence: 'Intention not found' } };
-      if (!readsIntention(grant, intention)) throw new HttpError(403, 'Permission denied');
+      if (!readsIntention(grant, intention)) {
+        grant.noteLacks?.([lackOf(toRead.intention(intention.DestinationName))]);
+        throw new HttpError(403, 'Permission denied');
+      }
       return { content: { kind: 'json', value: intentionJson(intention, call.hasTenants) } };
     });
   }
@@ -216,9 +220,12 @@ export class IntentionController {
 
 /** Before the question whether there is such an intention. As in Consul, one for no service is refused also without ACLs. */
 async function checkWrite({ caller }: Call, destination: StoredName): Promise<void> {
-  const { authorizer } = await caller.grant();
-  if (localName(destination) === '' || !may(authorizer, toWrite.intention(destination)))
-    throw new HttpError(403, 'Permission denied');
+  const [grant, needed] = [await caller.grant(), toWrite.intention(destination)];
+  if (localName(destination) !== '') {
+    if (may(grant.authorizer, needed)) return;
+    grant.noteLacks?.([lackOf(needed)]);
+  }
+  throw new HttpError(403, 'Permission denied');
 }
 
-type Answered = Pick<Evaluated, 'content' | 'isFiltered'>;
+type Answered = Pick<Evaluated, 'content' | 'isFiltered' | 'lacks'>;

@@ -1,5 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { enforceEntry, may, toRead, toWrite, VisibleTables, type Grant } from '@tribune/acl';
+import { enforceEntry, lacksAmong, may, lackOf, toRead, toWrite, VisibleTables, type Grant } from '@tribune/acl';
 import { PeerReads, type RemoteCatalogs } from '@tribune/federation';
 import { tokenAbroad, withWanAddresses } from '@tribune/pipeline/forwarding';
 import type { PreparedQuery, ServiceQuery } from '@tribune/http-api';
@@ -97,9 +97,11 @@ export class PreparedQueryService {
   list(tables: ReadTables, grant: Grant, hasTenants: boolean): Evaluated {
     const { index, watch, value } = entries(tables, PREPARED_QUERY);
     const all = value.map(stored);
-    const hasHidden = all.some(({ query }) => isNamed(query) && !listsQuery(grant, query));
+    const hidden = all.filter(({ query }) => isNamed(query) && !listsQuery(grant, query));
+    const needed = hidden.map(({ query }) => toRead.query(query.Name));
+    const lacks = () => lacksAmong(grant.authorizer, needed);
     const rows = all.filter(({ query }) => listsQuery(grant, query)).map((one) => visibleJson(one, grant, hasTenants));
-    return { index, watch, isFiltered: () => hasHidden, content: { kind: 'json', value: rows } };
+    return { index, watch, isFiltered: () => hidden.length > 0, lacks, content: { kind: 'json', value: rows } };
   }
 
   get(tables: ReadTables, id: string, grant: Grant, hasTenants: boolean): Evaluated {
@@ -109,8 +111,7 @@ export class PreparedQueryService {
     const row = tables.entries.get(PREPARED_QUERY, unscoped(id));
     if (!row) throw notFound('Query not found');
     const found = stored(row);
-    // Who knows the id of a query without a name may read it.
-    if (isNamed(found.query) && !listsQuery(grant, found.query)) throw new HttpError(403, 'Permission denied');
+    enforceRead(grant, found.query);
     return { index, watch, content: { kind: 'json', value: [visibleJson(found, grant, hasTenants)] } };
   }
 
@@ -144,7 +145,7 @@ export class PreparedQueryService {
     const found = await this.find(idOrName, isStale && this.topics.allowsStale(caller));
     const grant = await caller.grant();
     if (!found) throw notFound('Query not found');
-    if (isNamed(found.query) && !listsQuery(grant, found.query)) throw new HttpError(403, 'Permission denied');
+    enforceRead(grant, found.query);
     return { index: found.index, value: { Query: visibleJson(found, grant, hasTenants) } };
   }
 
@@ -343,6 +344,13 @@ const isNamed = (query: PreparedQuery): boolean => query.Name !== '' || isTempla
 /** Queries without a name are listed only for management tokens. */
 function listsQuery({ authorizer }: Grant, query: PreparedQuery): boolean {
   return may(authorizer, toWrite.acl()) || (isNamed(query) && may(authorizer, toRead.query(query.Name)));
+}
+
+/** Who knows the id of a query without a name may read it. */
+function enforceRead(grant: Grant, query: PreparedQuery): void {
+  if (!isNamed(query) || listsQuery(grant, query)) return;
+  grant.noteLacks?.([lackOf(toRead.query(query.Name))]);
+  throw new HttpError(403, 'Permission denied');
 }
 
 /** Only management tokens see the token of a query. */

@@ -29,7 +29,7 @@ export function deniedRead(
 
 /** Returns the results of a read that the token may see, or null if those are too large. */
 export const resultsOfRead = ({ results }: TxnOutcome, grant: Grant, bytesMax: number): TxnOutcome['results'] =>
-  limitedResults(results && visibleResults(grant.authorizer, results), { rowsMax: TXN_ROWS_MAX, bytesMax });
+  limitedResults(results && visibleResults(grant, results), { rowsMax: TXN_ROWS_MAX, bytesMax });
 
 /** The text of every failure after a transaction's commit. Its status must not be one that says that nothing has happened. */
 export const appliedWithoutResults = (cause: unknown): string =>
@@ -38,5 +38,5 @@ export const appliedWithoutResults = (cause: unknown): string =>
 /** Returns the results of a write that the caller may see. It throws if any are missing; without a caller, it hides none. */
 export async function resultsOfWrite({ results }: TxnOutcome, caller?: Caller): Promise<readonly TxnResult[]> {
   if (!results) throw new Error(OMITTED);
-  return caller && results.length > 0 ? visibleResults((await caller.grant()).authorizer, results) : results;
+  return caller && results.length > 0 ? visibleResults(await caller.grant(), results) : results;
 }

@@ -52,6 +52,7 @@ const FIRST_REQUESTS_MAX = declareSize({ name: 'catalog-api.firstRequests', defa
 
 /** An entry keeps this much besides its body: its key, its query, its headers and its watches. */
 const ENTRY_BYTES = 2_048;
+const LACK_BYTES = 80;
 
 /** Encoded responses. Each watches the rows that its query read, and is dropped when one of them changes. */
 export class ResponseCache {
@@ -204,7 +205,7 @@ export class ResponseCache {
     const unpark = this.view.park(evaluated.watch, () => this.supersede(entry));
     const firstRevision = this.view.revision;
     const entry: Entry = { query, response, indexes, unpark, firstRevision, revision: -1, isUsed: true };
-    const bytes = ENTRY_BYTES + response.byteLength + (query.heldBytes ?? 0);
+    const bytes = ENTRY_BYTES + response.byteLength + response.lacks.length * LACK_BYTES + (query.heldBytes ?? 0);
     // Blocking queries can wait only at a cached response, so even one that fills the cache is kept.
     this.entries.set(query.key, entry, Math.min(bytes, this.limits.answerBytesMax));
   }

@@ -101,6 +101,43 @@ test.each([
   }),
 );
 
+test('a new cluster has no denials, and notes those whose responses name no permission', () =>
+  withCluster({ seed: 1, clientAgents: 0 }, async (cluster) => {
+    const [server] = cluster.servers as [SimAgent];
+    expect((await cluster.command(server, 'acl denials -token-id anonymous')).printed).not.toMatch('acl = ');
+    const Sources = [{ Name: 'web', Action: 'allow' }];
+    await cluster.json(server, 'PUT /config', { Kind: 'service-intentions', Name: 'db', Sources });
+    const { ID } = await cluster.json<{ ID: string }>(server, 'POST /query', { Name: 'q', Service: { Service: 'db' } });
+    await cluster.json(server, 'PUT /txn', [{ KV: { Verb: 'set', Key: 'hidden' } }]);
+    await cluster.json(server, 'PUT /catalog/register', {
+      Node: 'n',
+      Address: '10.9.9.9',
+      Service: { Service: 'db' },
+    });
+    await tokenWith(cluster, 'foreign', '', cluster.namespace);
+    const token = await tokenWith(cluster, 'narrow', 'acl = "read" service "own" { policy = "write" }');
+    const pair = '/connect/intentions/exact?source=web&destination=db';
+    for (const path of ['/connect/intentions', pair, '/query', `/query/${ID}`, '/acl/tokens?ns=*'])
+      await cluster.clients.http(server, { path, token });
+    await cluster.clients.http(server, { method: 'DELETE', path: pair, token });
+    for (const [path, body] of [
+      ['/txn', [{ KV: { Verb: 'get-tree', Key: 'hid' } }]],
+      ['/txn', [{ Service: { Verb: 'set', Node: 'n', Service: { ID: 'db', Service: 'own' } } }]],
+    ] as const)
+      await cluster.clients.http(server, { method: 'PUT', path, token, body });
+    expect(await denialsOf(cluster, server, '(narrow)')).toEqual([
+      'denied query "q" { policy = "read" }',
+      'denied service "db" { policy = "read", intentions = "read" }',
+      'denied service "db" { policy = "read", intentions = "write" }',
+      'denied service "db" { policy = "write" }',
+      'filtered key "hidden" { policy = "read" }',
+      'filtered namespace "other" { acl = "read" }',
+      `filtered namespace "${cluster.namespace}" { acl = "read" }`,
+      'filtered query "q" { policy = "read" }',
+      'filtered service "db" { policy = "read", intentions = "read" }',
+    ]);
+  }));
+
 test.each(['combined', 'apart'] as const)('status follows a cluster into an outage, with the layout %s', (layout) =>
   withCluster({ seed: 1, layout, clientAgents: 1 }, async (cluster) => {
     const [agent] = cluster.clientAgents as [SimAgent];
