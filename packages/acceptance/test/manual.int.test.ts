@@ -24,6 +24,7 @@ const NOT_RUN = [
   ['upgrade', '# ', 'needs installed packages; `npm run test:hosts` runs them'],
   ['access-control', '-type oidc', 'needs an identity provider'],
   ['grpc', '', 'needs Go and Python; `npm run test:clients` runs them'],
+  ['policies', '', 'needs the programs; `npm run test:clients` runs them'],
   ['applications', 'grpcurl', 'needs grpcurl'],
   ['troubleshoot', 'before-recovery', "replaces the log of the machine's own server"],
   ['datacenters', 'connect envoy', 'needs Envoy'],

@@ -1,8 +1,6 @@
-import { join } from 'node:path';
 import { eventually, ProcessCluster, UNSECURED, UNVARIED } from '@tribune/testkit';
-import { describeClient, pythonPackages, RunningClient } from '../../src/client-program';
-
-const PACKAGES = ['patroni==4.1.5', 'py-consul==1.8.0', 'psycopg2-binary==2.9.13'];
+import { describeClient, type RunningClient } from '../../src/client-program';
+import { patroniMember } from './token-users/patroni';
 
 describeClient("Patroni's Consul layer 4.1.5", ['python3'], () => {
   let cluster: ProcessCluster;
@@ -16,9 +14,7 @@ describeClient("Patroni's Consul layer 4.1.5", ['python3'], () => {
   });
 
   async function start(name: string, port: number): Promise<RunningClient> {
-    const environment = await pythonPackages('patroni-4.1.5', PACKAGES);
-    const args = [join(__dirname, 'programs/patroni_member.py'), name, String(port)];
-    const member = new RunningClient('python3', args, { environment });
+    const member = await patroniMember(name, port);
     members.push(member);
     return member;
   }

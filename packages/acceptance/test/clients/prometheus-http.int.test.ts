@@ -5,6 +5,7 @@ import { connect, createServer as createTcpServer, type AddressInfo, type Server
 import { join } from 'node:path';
 import { AgentProcess, eventually, freePort, HttpClient, ROOT } from '@tribune/testkit';
 import { describeClient, RunningClient } from '../../src/client-program';
+import { blockAfter } from './token-users/token-user';
 
 const SERVICES = 2_000;
 const MANAGEMENT = '11111111-2222-3333-4444-555555555555';
@@ -62,7 +63,7 @@ describeClient(`Prometheus with ${SERVICES} services, configured as in the guide
 
   async function startPrometheus(): Promise<void> {
     const { folder } = agent;
-    const Rules = blockWith('service_prefix');
+    const Rules = blockAfter('policies', '## Prometheus');
     await server.accepts(MANAGEMENT);
     await put('/v1/acl/policy', { Name: 'prometheus', Rules });
     const token = JSON.parse(await put('/v1/acl/token', { Policies: [{ Name: 'prometheus' }] })) as {
