@@ -31,6 +31,8 @@ export const RECOVERY_LEVEL = 7;
 export const KEPT_OVERRIDES_LEVEL = 8;
 /** Below this level, a restore of the cluster's own backup also replaces its sessions, locks and access. */
 export const KEPT_ACCESS_LEVEL = 9;
+/** Below this level, a server may be unable to prove its gossip key to Raft. */
+export const KEY_PROOF_LEVEL = 9;
 /** Below this level, keys and tombstones have no times. */
 export const CHANGE_TIMES_LEVEL = 9;
 /** Below this level, the cluster's CA is only in the servers' files. */

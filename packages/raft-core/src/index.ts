@@ -3,7 +3,7 @@
  * @packageDocumentation
  */
 export { createRaftServer, type RaftServer } from './server/raft-server';
-export { validateServerOptions, type RaftServerOptions } from './server/options';
+export { validateServerOptions, type GossipKeys, type RaftServerOptions } from './server/options';
 export { autopilotDefaults, autopilotFromJson } from './leader-duties/autopilot-settings';
 export { wasSoleVoter } from './storage/head-file';
 export { RaftNode } from './node/raft-node';

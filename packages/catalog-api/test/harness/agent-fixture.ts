@@ -137,6 +137,7 @@ function membership(): MembershipApi {
     queries: async function* () {},
     answerQuery: async () => ({ ok: false, reason: 'unknown query' }),
     keyring: async () => [],
+    ownKeys: async () => [],
     stats: async () => ({ serf_lan: { members: '1' }, serf_wan: { members: '1' } }),
   };
 }

@@ -87,6 +87,10 @@ export class StubMembership implements MembershipApi {
     ];
   }
 
+  async ownKeys(): Promise<readonly string[]> {
+    return [];
+  }
+
   async setTags(): Promise<void> {
     return undefined;
   }

@@ -259,6 +259,10 @@ export class Gossip implements MembershipApi, Startable {
     return responses.filter((_, at) => this.everyPool.includes(pools[at]!));
   }
 
+  async ownKeys(): Promise<readonly string[]> {
+    return this.keys.get('lan')?.list().keys ?? [];
+  }
+
   async stats(): Promise<Readonly<Record<string, Readonly<Record<string, string>>>>> {
     return Object.fromEntries(this.pools.map(({ label, node }) => [`serf_${label}`, node.stats()]));
   }

@@ -9,7 +9,7 @@ export const isKeyInstalled = (config: AgentConfig): boolean => installedKeys(co
 /** Returns the key with which the agent encrypts gossip, or undefined without a keyring file. */
 export const primaryGossipKey = (config: AgentConfig): string | undefined => installedKeys(config)[0];
 
-function installedKeys({ gossip, keys }: AgentConfig): readonly string[] {
+export function installedKeys({ gossip, keys }: AgentConfig): readonly string[] {
   try {
     const installed: unknown = JSON.parse(readFileSync(join(keys.data_dir, KEYRING_FILES.lan), 'utf8'));
     return gossip.keyringFile && Array.isArray(installed) ? installed : [];

@@ -40,5 +40,5 @@ export function heldDuringReplacement<T extends object>(input: CompositionInput,
     node.components().some(({ kind, state }) => kind === name && state === 'missing');
   const replaced = (): Promise<boolean> =>
     holdsWithin(isDecided, (changed) => node.follow(changed), ports.clock, config.keys.performance.rpc_hold_timeout);
-  return waitingFor(api, replaced, (method) => ['watch', 'queries', 'close'].includes(method));
+  return waitingFor(api, replaced, (method) => ['watch', 'queries', 'ownKeys', 'close'].includes(method));
 }

@@ -12,6 +12,7 @@ import type * as ClusterCaModule from './cluster-ca';
 import { consulAgents, type ConsulAgents } from './consul-agents';
 import { consulPredecessor, continuesConsul, followsConsul } from '../host/consul-predecessor';
 import type { GatewayFederationPart } from './gateway-federation';
+import { gossipKeysOf } from './gossip-keys';
 import { raftOptionsOf } from '../options/raft-options';
 import { heldAccess } from '../access/held-access';
 import { InlineComponent } from '../components/component';
@@ -54,6 +55,7 @@ export function raftCorePiece(input: CompositionInput, { gossip, federation, cat
   const server = createRaftServer(withFounding(raftOptionsOf(config, identity), founding), {
     ...{ ...ports, logger: ports.logger.child('server') },
     membership,
+    gossipKeys: gossipKeysOf(config, membership),
     tags: node.ownership?.tags,
     isRelay: node.ownership?.isRelay,
     security: security.internalRpc,

@@ -153,5 +153,7 @@ export interface MembershipApi {
     key: string,
     relayFactor?: number,
   ): Promise<readonly KeyringResponse[]>;
+  /** Returns the keys of this agent's LAN pools in base64, the primary one first, without asking any member. */
+  ownKeys(): Promise<readonly string[]>;
   stats(): Promise<Readonly<Record<string, Readonly<Record<string, string>>>>>;
 }

@@ -14,6 +14,8 @@ const JOIN_TIMEOUT_MS = 120_000;
 const KEYRING_TIMEOUT_MS = 60_000;
 /** More than the default timeout of a query in a pool of ten thousand members (200 ms × 16 × 5). */
 const QUERY_TIMEOUT_MS = 30_000;
+/** A new stream of Raft waits for the keys, and can use the last known ones instead. */
+const OWN_KEYS_TIMEOUT_MS = 500;
 const TIMEOUT_MS = 15_000;
 
 /** The `membership.v1` client. The channel reconnects by itself; a broken watch throws and must be restarted. */
@@ -82,6 +84,9 @@ export function connectMembership(settings: ChannelSettings): MembershipClient {
       const request = { operation: wire.operationToWire(operation), key, relayFactor };
       const { pools } = await ask('keyring', request, KEYRING_TIMEOUT_MS);
       return pools.map(wire.keyringFromWire);
+    },
+    async ownKeys() {
+      return (await ask('ownKeys', {}, OWN_KEYS_TIMEOUT_MS)).keys;
     },
     async stats() {
       const { groups } = await ask('stats', {});

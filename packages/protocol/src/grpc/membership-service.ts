@@ -67,6 +67,7 @@ export class MembershipService {
         const pools = await api.keyring(wire.operationFromWire(operation), key, relayFactor);
         return { pools: pools.map(wire.keyringToWire) };
       }),
+      ownKeys: checked(async () => ({ keys: [...(await api.ownKeys())] })),
       stats: checked(async () => {
         const groups = Object.entries(await api.stats()).map(([name, values]) => [name, { values }] as const);
         return { groups: Object.fromEntries(groups) };

@@ -137,8 +137,17 @@ export function advertised(advertise: string, boundPort: number): string {
   return `${host}:${boundPort}`;
 }
 
+export interface GossipKeys {
+  /** Whether gossip accepts only messages that are encrypted with one of them. */
+  readonly areRequired: boolean;
+  /** Returns them in base64, and never rejects. */
+  current(): Promise<readonly string[]>;
+}
+
 export interface RaftServerCollaborators {
   readonly membership: MembershipApi;
+  /** @default gossip is not encrypted */
+  readonly gossipKeys?: GossipKeys;
   /** @default `membership` */
   readonly tags?: TagStore | undefined;
   /** Whether this host relays the connections of many clients, which it limits itself. @default none does */

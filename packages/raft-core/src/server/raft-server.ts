@@ -35,6 +35,7 @@ import type { RaftServerCollaborators, RaftServerOptions, ReloadableOptions, Ser
 import type { Follower, FollowerPlan } from './following';
 import { ClusterIdentity } from './identity/cluster-identity';
 import { OwnTags } from './own-tags';
+import { keyPolicy } from './key-policy';
 import { LanMembers } from './lan-members';
 import { serverMetrics, type ServerMetrics } from './metrics';
 import { namespaceMetrics } from './namespace-metrics';
@@ -303,6 +304,7 @@ class Server implements RaftServer {
       {
         addressBook: (id) => this.addressOf(id),
         facts: () => ({ cluster: this.identity?.id, aclMode: storedAclMode(this.view.tables)?.Mode }),
+        keyPolicy: keyPolicy(collaborators, replicated.machine, members),
         clock: collaborators.clock,
         logger: collaborators.logger.child('transport'),
       },

@@ -12,12 +12,14 @@ import {
 import type { Message, ServerId } from '../core/message';
 import { CommitNotices } from './commit-notices';
 import type { SenderFacts } from '../node/peer-gate';
+import { KeyProof, type KeyPolicy, type Proof } from './key-proof';
 import { factsFromWire, messageFromWire } from './message-wire';
 import { Outage } from './outage';
 import { PeerIdentity } from './peer-identity';
 import { PACKED_METADATA, PeerLane, type Connection, type Lane } from './peer-lane';
 import type { AddressBook, PeerReceiver, PeerTransport, SnapshotHeader, SnapshotProgress } from './peer-transport';
 import { isReachableHost } from './reachable-host';
+import { RejectionLog } from './rejection-log';
 import {
   chunksFromWire,
   headerFromWire,
@@ -45,16 +47,15 @@ export interface GrpcPeerTransportCollaborators {
   readonly addressBook: AddressBook;
   /** Returns what messages and snapshots say about this server. @default nothing */
   readonly facts?: () => SenderFacts;
+  /** @default no gossip key is proved or needed */
+  readonly keyPolicy?: KeyPolicy | undefined;
   readonly clock: Clock;
   readonly logger: Logger;
 }
 
 /** Time limit of calls that need no disk access. */
 const PROGRESS_TIMEOUT_MS = 2_000;
-/** Minimum time between two log lines about rejected connections. */
-const REPORT_INTERVAL_MS = 10_000;
-/** After its start, a server may need this long to learn the addresses at which it can verify its peers. */
-const LEARNING_MS = 30_000;
+const NO_KEY = "the sender has proved none of this server's gossip keys";
 
 type Service = Implementation<RaftProto['RaftTransport']>;
 type Exchange = Parameters<Service['exchange']>[0];
@@ -84,15 +85,18 @@ export class GrpcPeerTransport implements PeerTransport {
   /** The newest stream of each peer and lane. */
   private readonly inbound = new Map<string, Exchange>();
   private readonly identity: PeerIdentity;
+  private readonly keyProof: KeyProof;
+  private readonly rejections: RejectionLog;
   private isRunning = false;
-  private nextReportMs = 0;
-  private startedMs = 0;
 
   constructor(
     private readonly options: GrpcPeerTransportOptions,
     private readonly collaborators: GrpcPeerTransportCollaborators,
   ) {
-    this.identity = new PeerIdentity(options.id, (id) => this.connect(id)?.client);
+    const clientOf = (id: ServerId): Client | undefined => this.connect(id)?.client;
+    this.identity = new PeerIdentity(options.id, clientOf);
+    this.keyProof = new KeyProof(options.id, collaborators.keyPolicy, collaborators.clock, clientOf);
+    this.rejections = new RejectionLog(collaborators.clock, collaborators.logger);
   }
 
   attach(receiver: PeerReceiver): void {
@@ -101,11 +105,12 @@ export class GrpcPeerTransport implements PeerTransport {
 
   async start(): Promise<void> {
     this.isRunning = true;
-    this.startedMs = this.collaborators.clock.monotonicMs();
+    this.rejections.started();
   }
 
   async stop(): Promise<void> {
     this.isRunning = false;
+    this.rejections.stopped();
     for (const stream of this.inbound.values()) stream.end();
     for (const id of [...this.peers.keys()]) this.disconnect(id);
   }
@@ -141,9 +146,8 @@ export class GrpcPeerTransport implements PeerTransport {
     const client = this.connect(header.to)?.client;
     if (!client) throw new Error(`the address of ${header.to} is not known`);
     try {
-      const metadata = this.identity.metadataFor(header.to);
-      const arrived = await progressOf(client as SnapshotClient, header, metadata);
-      await upload(client as SnapshotClient, metadata, partsToWire(header, chunks, arrived), signal);
+      const arrived = await progressOf(client as SnapshotClient, header, this.metadataFor(header.to));
+      await upload(client as SnapshotClient, this.metadataFor(header.to), partsToWire(header, chunks, arrived), signal);
     } finally {
       client.close();
     }
@@ -156,6 +160,7 @@ export class GrpcPeerTransport implements PeerTransport {
       confirmPeer: unary(({ from, nonce }) => ({
         confirmed: this.identity.isOwn(from, nonce),
       })),
+      proveKey: unary((request) => this.keyProof.prove(request)),
       snapshotProgress: unary(async (request, call) => {
         const header = headerFromWire(request);
         await this.assertSender(call.metadata, header);
@@ -179,8 +184,9 @@ export class GrpcPeerTransport implements PeerTransport {
     stream.on('error', () => undefined);
     const from = this.identity.claimed(stream.metadata);
     const isGenuine = await this.identity.isFrom(from, stream.metadata);
-    if (!isGenuine) this.reportRejected(from, stream);
-    if (!this.isRunning || !isGenuine || stream.cancelled) return void stream.end();
+    const proof = isGenuine ? await this.keyProof.check(from, stream.metadata) : 'unconfirmed';
+    if (!isGenuine || !this.keyProof.admits(from, proof)) return this.reject(from, proof, stream);
+    if (!this.isRunning || stream.cancelled) return void stream.end();
     // After an interruption of the network the former stream may end much later. It is not the connection any more.
     const lane = String(stream.metadata.get('raft-lane')[0]);
     const key = `${from} ${lane}`;
@@ -190,7 +196,7 @@ export class GrpcPeerTransport implements PeerTransport {
     metadata.set(PACKED_METADATA, '1');
     stream.sendMetadata(metadata);
     serveDirectly(stream);
-    stream.on('data', (wire: Received<RaftProto['PeerMessage']>) => this.deliver(from, wire, stream));
+    stream.on('data', (wire: Received<RaftProto['PeerMessage']>) => this.deliver(from, proof, wire, stream));
     const closed = (): void => {
       if (this.inbound.get(key) !== stream) return;
       this.inbound.delete(key);
@@ -201,9 +207,22 @@ export class GrpcPeerTransport implements PeerTransport {
     for (const event of ['end', 'error', 'cancelled', 'close']) stream.on(event, closed);
   }
 
+  private reject(from: ServerId, proof: Proof, stream: Exchange): void {
+    const remote = unmappedAddress(stream.getPeer());
+    if (proof === 'keyless') {
+      this.rejections.keyless(from, remote);
+      stream.emit('error', { code: status.UNAUTHENTICATED, details: NO_KEY });
+    } else {
+      this.rejections.unconfirmed(from, remote);
+      stream.end();
+    }
+  }
+
   /** What the receiver throws is no fault of the message, and is not caught here. */
-  private deliver(from: ServerId, wire: Received<RaftProto['PeerMessage']>, stream: Exchange): void {
+  private deliver(from: ServerId, proof: Proof, wire: Received<RaftProto['PeerMessage']>, stream: Exchange): void {
     if (!this.isRunning || stream.writableEnded) return;
+    // The stream can be older than the cluster's level.
+    if (!this.keyProof.admits(from, proof)) return this.reject(from, proof, stream);
     const message = this.decode(from, wire, stream);
     if (!message) return;
     this.peers.get(from)?.outage.heard();
@@ -234,20 +253,15 @@ export class GrpcPeerTransport implements PeerTransport {
   }
 
   private async assertSender(metadata: Metadata, { from }: SnapshotHeader): Promise<void> {
-    if (!(await this.identity.isFrom(from, metadata)))
-      throw invalid('header.from', `${from} did not send this snapshot`);
+    const isGenuine = await this.identity.isFrom(from, metadata);
+    const proof = isGenuine ? await this.keyProof.check(from, metadata) : 'unconfirmed';
+    if (isGenuine && this.keyProof.admits(from, proof)) return;
+    throw proof === 'keyless' ? new Error(NO_KEY) : invalid('header.from', `${from} did not send this snapshot`);
   }
 
-  /** Limited, as such connections can be frequent. */
-  private reportRejected(server: ServerId, stream: Exchange): void {
-    const nowMs = this.collaborators.clock.monotonicMs();
-    if (nowMs < this.nextReportMs) return;
-    this.nextReportMs = nowMs + REPORT_INTERVAL_MS;
-    const level = !this.isRunning || nowMs - this.startedMs < LEARNING_MS ? 'info' : 'warn';
-    this.collaborators.logger[level]('rejected a connection: it does not come from the server that it names', {
-      server,
-      remote: unmappedAddress(stream.getPeer()),
-    });
+  /** Returns the metadata of one call. */
+  private metadataFor(peer: ServerId): Metadata {
+    return this.keyProof.withTicket(peer, this.identity.metadataFor(peer));
   }
 
   /** The sender skips chunks that were received before. This may have changed meanwhile. */
@@ -283,10 +297,20 @@ export class GrpcPeerTransport implements PeerTransport {
 
   private newLane(id: ServerId, lane: Lane): PeerLane {
     const { controlQueueMax = 4096, bulkQueueMax = 256, retryMs = 50 } = this.options;
-    const metadata = this.identity.metadataFor(id);
-    metadata.set('raft-lane', lane);
+    const metadata = (): Metadata => {
+      const ofStream = this.metadataFor(id);
+      ofStream.set('raft-lane', lane);
+      return ofStream;
+    };
+    const onRefused = (): void => this.rejections.refusedBy(id);
     const { facts = () => ({}) } = this.collaborators;
-    const settings = { metadata, queueMax: lane === 'control' ? controlQueueMax : bulkQueueMax, retryMs, facts };
+    const settings = {
+      metadata,
+      onRefused,
+      queueMax: lane === 'control' ? controlQueueMax : bulkQueueMax,
+      retryMs,
+      facts,
+    };
     return new PeerLane(
       settings,
       this.collaborators.clock,

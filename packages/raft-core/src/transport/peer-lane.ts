@@ -1,4 +1,4 @@
-import { Metadata, type Client, type ClientDuplexStream } from '@grpc/grpc-js';
+import { Metadata, status, type Client, type ClientDuplexStream, type ServiceError } from '@grpc/grpc-js';
 import type { Clock } from '@tribune/platform';
 import { callDirectly, type RaftProto, type Received, type Sent } from '@tribune/protocol';
 import type { Message } from '../core/message';
@@ -14,7 +14,10 @@ export const PACKED_METADATA = 'raft-packed';
 const OPENING_MS = 300;
 
 export interface LaneSettings {
-  readonly metadata: Metadata;
+  /** Returns the metadata of a new stream. */
+  readonly metadata: () => Metadata;
+  /** Is called when the peer has refused a stream for lack of its gossip key. */
+  readonly onRefused: () => void;
   /** Messages that were written and not yet sent; above it new ones are dropped. */
   readonly queueMax: number;
   readonly retryMs: number;
@@ -91,7 +94,7 @@ export class PeerLane {
     this.detourFromMs = Math.min(this.detourFromMs, this.clock.monotonicMs() + OPENING_MS);
     const connection = this.connect();
     if (!connection) return undefined;
-    const stream = (connection.client as ExchangeClient).exchange(this.settings.metadata);
+    const stream = (connection.client as ExchangeClient).exchange(this.settings.metadata());
     callDirectly(stream);
     this.connection = connection;
     this.stream = stream;
@@ -104,7 +107,10 @@ export class PeerLane {
     });
     stream.on('data', () => undefined);
     stream.on('end', () => this.ended(stream));
-    stream.on('error', () => this.ended(stream));
+    stream.on('error', ({ code }: ServiceError) => {
+      if (code === status.UNAUTHENTICATED) this.settings.onRefused();
+      this.ended(stream);
+    });
     return stream;
   }
 
