@@ -82,6 +82,7 @@ export {
   agentTokenWrites,
   dnsTokenWrite,
   formerServerWrites,
+  invitedDatacenters,
   nodeNameProblem,
   planClaim,
   type Claim,

@@ -42,10 +42,12 @@ const DESCRIPTIONS: Readonly<Record<InvitedRole, string>> = {
   server: 'Invited server',
   client: 'Invited client agent',
 };
+const REPLICATION_TOKEN_OF = 'Replication token of ';
 
 const uuidOf = (...parts: readonly string[]): string =>
   hash('sha256', JSON.stringify(parts), 'hex').replace(/^(.{8})(.{4})(.{4})(.{4})(.{12}).*/, '$1-$2-$3-$4-$5');
 const agentAccessor = (datacenter: string, node: string): string => uuidOf('agent', datacenter, node);
+const replicationAccessor = (datacenter: string): string => uuidOf('replication', datacenter);
 const stored = (entry: ObjectEntry): EntryCommand => ({ type: 'entry-set', ...entry });
 const deleted = ({ kind, name }: EntryRow): EntryCommand => ({ type: 'entry-delete', kind, name });
 
@@ -146,9 +148,21 @@ const nodeWrites: Writes = (tables, { role }, { node, datacenter, presence, nowM
 const datacenterWrites: Writes = (tables, { newDatacenter }, { presence, nowMs }, secret) => {
   const exists = `the datacenter ${newDatacenter} exists already: invite further servers there`;
   if (presence === 'alive') return exists;
-  const accessor = uuidOf('replication', newDatacenter!);
+  const accessor = replicationAccessor(newDatacenter!);
   if (tokenWithAccessor(tables, accessor))
     return `${exists}, or run ${release(accessor)} if all of its servers are gone`;
-  const description = `Replication token of ${newDatacenter}`;
+  const description = `${REPLICATION_TOKEN_OF}${newDatacenter}`;
   return [stored(tokenEntry(managementToken(accessor, secret, description, formatTime(nowMs))))];
 };
+
+/** Returns the accessor ID of each invited datacenter's replication token. Gossip forgets a datacenter that is down, but these stay. */
+export function invitedDatacenters({ entries }: ReadTables): ReadonlyMap<string, string> {
+  const tokens = entries
+    .ofKind(ACL_KINDS.token)
+    .filter((row) => row.value.includes(REPLICATION_TOKEN_OF))
+    .map(tokenOf);
+  const named = tokens.map(
+    ({ Description, AccessorID }) => [Description.slice(REPLICATION_TOKEN_OF.length), AccessorID] as const,
+  );
+  return new Map(named.filter(([datacenter, accessor]) => accessor === replicationAccessor(datacenter)));
+}

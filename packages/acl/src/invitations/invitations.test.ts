@@ -2,7 +2,7 @@ import { encodeCommand, StateMachine } from '@tribune/state-store';
 import { secretName } from '../objects/hash';
 import { tokenWithSecret } from '../objects/lookup';
 import { tokenOf } from '../objects/objects';
-import { formerServerWrites, planClaim } from './claims';
+import { formerServerWrites, invitedDatacenters, planClaim } from './claims';
 import { invitationEnd, invitationEntry, invitationWithSecret, newInvitation } from './invitation';
 import { parseIntroduction, parseInvitation, printIntroduction, printInvitation } from './invitation-text';
 
@@ -119,6 +119,14 @@ describe('claims', () => {
       Description: 'Replication token of dc2',
     });
     expect(join(NEXT_DC2, 's1').refusal).toContain('dc2 exists already');
+  });
+
+  test('a datacenter is known until its replication token is deleted', () => {
+    join(SERVER, 's2');
+    const row = tokenFor(join(DC2, 's1').token);
+    expect([...invitedDatacenters(machine.view.tables)]).toEqual([['dc2', tokenOf(row).AccessorID]]);
+    apply({ type: 'entry-delete', kind: 'acl-token', name: row.name });
+    expect(invitedDatacenters(machine.view.tables).size).toBe(0);
   });
 
   test('a rebuild releases the names of the servers, and of no client agent', () => {

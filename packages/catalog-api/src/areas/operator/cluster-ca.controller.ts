@@ -1,5 +1,5 @@
 import { Controller, Inject } from '@nestjs/common';
-import { serverSecret, toWrite } from '@tribune/acl';
+import { ACL_KINDS, invitedDatacenters, serverSecret, toWrite } from '@tribune/acl';
 import { FORMER_MAX, pinOf, replaced, retired, retirementMsOf, rotated } from '@tribune/authority/cluster';
 import { PrimaryDatacenter, RemoteWrites } from '@tribune/federation';
 import { formatTime, parseGoBool } from '@tribune/http-api';
@@ -15,6 +15,7 @@ import { Serves } from '../../http/route';
 import { CLOCK, LOGGER, MEMBERSHIP, OPTIONS, RANDOM } from '../../http/tokens';
 
 const TOPICS = [{ kind: 'entries', of: CLUSTER_CA.kind }, { kind: 'settings' }] as const;
+const TOKENS = [{ kind: 'entries', of: ACL_KINDS.token }] as const;
 const NO_BODY = Buffer.alloc(0);
 
 interface Stored {
@@ -101,10 +102,21 @@ export class ClusterCaController {
     const failed = servers.find(({ status }) => status === 'failed');
     if (failed) throw conflict(`the server ${failed.name} is down, and may need a former CA: start it, or remove it`);
     const others = new Set(servers.map((member) => serverOf(member)!.datacenter));
+    await this.requireInvited(others);
     others.delete(this.options.datacenter);
     for (const datacenter of others)
       if ((await this.pinIn(datacenter, call)) !== pin)
         throw conflict(`${datacenter} still uses a former CA: check its replication`);
+  }
+
+  /** Gossip forgets a failed server after 72 hours, so it no longer has a datacenter that has been down since the rotation. */
+  private async requireInvited(present: ReadonlySet<string>): Promise<void> {
+    const { value: invited } = await this.fence.read(TOKENS, false, invitedDatacenters);
+    for (const [datacenter, accessor] of invited)
+      if (!present.has(datacenter))
+        throw conflict(
+          `${datacenter} is down, and may need a former CA: start it, or run "tribune acl token delete -accessor-id ${accessor}" if it is gone`,
+        );
   }
 
   private async pinIn(datacenter: string, call: Call): Promise<string> {
