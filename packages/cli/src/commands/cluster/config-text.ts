@@ -36,7 +36,7 @@ const identity = ({ role, datacenter, domain }: Welcome, node: string, { dataDir
     domain !== 'consul' && `domain     = ${quoted(domain)}`,
   );
 
-const membership = ({ role, servers, primaryServers, datacenter, primaryDatacenter }: Welcome): string =>
+const membership = ({ servers, primaryServers, datacenter, primaryDatacenter }: Welcome): string =>
   paragraph(
     '# The agent also remembers the members that it has met.',
     'rejoin_after_leave = true',
@@ -44,7 +44,6 @@ const membership = ({ role, servers, primaryServers, datacenter, primaryDatacent
     servers.length > 0 && `retry_join         = ${quoted(servers)}`,
     primaryServers.length > 0 && `retry_join_wan     = ${quoted(primaryServers)}`,
     primaryDatacenter !== datacenter && `primary_datacenter = ${quoted(primaryDatacenter)}`,
-    role === 'server' && '# The servers start again, however long they were off.\nserver_rejoin_age_max = "87600h"',
   );
 
 const encryption = ({
