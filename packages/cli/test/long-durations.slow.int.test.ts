@@ -34,6 +34,7 @@ const SAMPLES: Readonly<Record<string, readonly [rest: string, prints: RegExp]>>
   'acl token create': ['-service-identity=web', /Expiration/],
   'acl token list': ['-format=json', /\[\]/],
   'catalog drain': ['-enable -node=server', /Success/],
+  'cluster invite create': ['', /only a cluster that was founded/],
   'connect envoy': ['-gateway=mesh -register -bootstrap -address=127.0.0.1:PORT -grpc-addr=127.0.0.1:PORT', /"admin"/],
   'connect proxy': ['-service=web -pprof-addr=127.0.0.1:PORT', /ready to serve/],
   debug: ['-capture=metrics -output=FOLDER/debug', /Beginning capture/],
@@ -47,6 +48,7 @@ const SAMPLES: Readonly<Record<string, readonly [rest: string, prints: RegExp]>>
   lock: ['job echo locked', /locked/],
   'operator autopilot set-config': ['', /updated/],
   'snapshot agent': ['-local-path=FOLDER/backups -lock-key=own -service=own', /Saved snapshot/],
+  status: ['', /Leader/],
   'troubleshoot dns-gateway': ['-dns-addr=DNS', /dnscheck-/],
 };
 

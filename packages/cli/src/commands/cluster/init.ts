@@ -36,12 +36,13 @@ const initFlags = {
 
 export const clusterInit = command({
   usage: 'cluster init [options]',
-  about: `  Founds a cluster with this machine as its first server. The cluster has verified
-  TLS, a gossip key, ACLs that deny by default, an audit log and hourly snapshots.
+  about: `  Founds a cluster with this machine as its first server. The cluster has
+  verified TLS, a gossip key, ACLs that deny by default, an audit log and hourly
+  snapshots.
 
   The command writes cluster.hcl into the configuration directory, and the
-  management token into a file that only you can read. Under systemd, it starts the
-  agent. It then prints invitations for "tribune cluster join".
+  management token into a file that only you can read. Under systemd, it starts
+  the agent. It then prints invitations for "tribune cluster join".
 
       $ tribune cluster init
 

@@ -21,19 +21,21 @@ const RETRY_MS = 500;
 
 export const clusterJoin = command({
   usage: 'cluster join [options] [INVITATION]',
-  about: `  Makes this machine a server or a client agent of a cluster, as its invitation says.
-  "tribune cluster init" and "tribune cluster invite create" print invitations.
+  about: `  Makes this machine a server or a client agent of a cluster, as its invitation
+  says. "tribune cluster init" and "tribune cluster invite create" print
+  invitations.
 
-  Without an argument, the command reads the invitation from standard input, which
-  keeps it out of the shell's history. An argument that begins with "@" names a file.
+  Without an argument, the command reads the invitation from standard input,
+  which keeps it out of the shell's history. An argument that begins with "@"
+  names a file.
 
       $ tribune cluster join
       $ tribune cluster join @clients.invitation
 
-  The command verifies the servers, and writes cluster.hcl into the configuration
-  directory. Under systemd, it starts the agent. After an interruption, run it again
-  with the same invitation. On a member that has missed a change of the cluster's
-  CA, it installs the new one.`,
+  The command verifies the servers, and writes cluster.hcl into the
+  configuration directory. Under systemd, it starts the agent. After an
+  interruption, run it again with the same invitation. On a member that has
+  missed a change of the cluster's CA, it installs the new one.`,
   api: 'none',
   flags: machineFlags,
   async run({ flags, args, terminal }) {
