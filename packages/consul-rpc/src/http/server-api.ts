@@ -1,11 +1,10 @@
 import { Agent, type IncomingMessage } from 'node:http';
 import type { Duplex, Readable } from 'node:stream';
 import { parseJson, type ApiPathParts } from '@tribune/http-api';
-import { sendRequest, type RequestBody } from '@tribune/platform/http';
+import { connectionPair, sendRequest, type RequestBody } from '@tribune/platform/http';
 import { keyLimitHeaders } from '@tribune/protocol';
 import { LARGEST_SIZES } from '@tribune/model';
 import type { ConsulAgent } from '../consul-agent';
-import { connectionPair } from './connection-pair';
 import { encodeBody } from './request-body';
 
 /** Consul's agents have applied their own size limits. */

@@ -1,8 +1,8 @@
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
+import { connectionPair } from '@tribune/platform/http';
 import type { Tunnel, TunnelOptions } from '@tribune/protocol';
 import type { Tenancy } from '@tribune/tenancy';
-import { connectionPair } from '../http/connection-pair';
 import { answerTo } from './answer';
 import { connectServer } from './connect-server';
 import type { RemoteCalls } from './remote-calls';

@@ -1,6 +1,6 @@
 import { createReadStream, existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { duplexPair, type Duplex } from 'node:stream';
+import type { Duplex } from 'node:stream';
 import { text } from 'node:stream/consumers';
 import {
   agentTokenWrites,
@@ -13,7 +13,7 @@ import {
 import type { AgentConfig } from '@tribune/config';
 import { FOUNDING_FILE, FOUNDING_SNAPSHOT_FILE, type Founding } from '@tribune/model';
 import { messageOf, sleep, type Clock, type Logger, type Startable } from '@tribune/platform';
-import { sendRequest } from '@tribune/platform/http';
+import { connectionPair, sendRequest } from '@tribune/platform/http';
 import { ownChange } from '@tribune/protocol';
 import type { RaftServerOptions } from '@tribune/raft-core';
 import { whileNobodyJoins, writeAsServer, type WriteCollaborators } from './server-writes';
@@ -122,7 +122,7 @@ export class Founder implements Startable {
   }
 
   private async restore(path: string): Promise<void> {
-    const [own, served] = duplexPair();
+    const [own, served] = connectionPair();
     await this.collaborators.accept(served);
     const asked = {
       ...{ method: 'PUT', path: '/v1/snapshot', headers: { 'X-Consul-Token': this.founding.managementToken } },

@@ -2,6 +2,7 @@
 export { arePlain, headerText, headerValue, validHeaders } from './header-text';
 export { proxyOf, throughProxy, tunnelThrough } from './through-proxy';
 export { announcesBody, inviteBody } from './body';
+export { connectionPair } from './connection-pair';
 export { cutOffWhenStalled, endBody, STALLED_READER_MS, UnsentBodies } from './unread-answers';
 export { percentDecode, Query } from './query';
 export { redirectOf, REQUESTS_MAX } from './redirect';
