@@ -145,3 +145,20 @@ test('invitations are created, listed and revoked, and the audit log shows their
   await eventually('the audit log', () => uses.test(first.read('data/audit.json')));
   expect(first.read('data/audit.json') + first.agent.process.output).not.toContain(invitation.secret);
 });
+
+test('a rebuild from a snapshot has the keys and none of the former invitations, and logs no error', async () => {
+  await first.agent.http.send('PUT', '/v1/kv/color', 'blue', manager);
+  expect(first.tribune(['snapshot', 'save', 'backup.snap'], token).status).toBe(0);
+  const rebuilt = await machine('server-1', 'server');
+  expect(rebuilt.cluster('init', '', `-snapshot=${join(first.agent.folder, 'backup.snap')}`).status).toBe(0);
+  const agent = rebuilt.start();
+  await eventually('the founding', () => agent.process.output.includes('the datacenter is founded'));
+  expect((await agent.http.send('GET', '/v1/kv/color', undefined, manager)).status).toBe(200);
+  const former = { ...parseInvitation(forClients), servers: [`127.0.0.1:${agent.ports.server}`] };
+  expect((await ask(printInvitation(former), 'web-6')).reason).toContain('unknown');
+  expect(agent.process.output).not.toContain('[ERROR]');
+});
+
+test('the joins complete their handshakes, so that the server does not take all machines for one failing client', () => {
+  expect(first.agent.process.output).not.toContain('client="a client"');
+});

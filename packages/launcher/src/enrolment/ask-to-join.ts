@@ -47,7 +47,8 @@ function presentedChain(address: string, servername: string): Promise<readonly X
     socket.setTimeout(HANDSHAKE_MS, () => socket.destroy(new Error('no response')));
     socket.on('error', reject).once('secureConnect', () => {
       resolve(chainOf(socket));
-      socket.destroy();
+      // The server must see the handshake end, or it would report that clients refuse its certificate.
+      socket.end().resume();
     });
   });
 }
