@@ -44,14 +44,20 @@ export class Reception {
   }
 
   async receive(introduction: Introduction, node: string, address: string): Promise<EnrolmentConfiguration> {
-    const { view } = this.collaborators;
-    if (!invitationWithSecret(view.tables, introduction.secret) && !this.audit.admitsUnknown())
+    if (!this.isCurrent(introduction) && !this.audit.admitsUnknown())
       throw unavailable('too many requests with unknown invitations');
     const use = { invitation: invitationId(invitationHash(introduction.secret)), node, address };
     const admission = await this.inTurn(() => this.admit(introduction, use));
     this.audit.record(use, 'refusal' in admission ? admission.refusal : undefined);
     if ('refusal' in admission) throw permissionDenied(admission.refusal);
     return welcomeOf(this.config, admission, this.collaborators);
+  }
+
+  /** An invitation that has ended is still stored, but gives its holder no more than an unknown one. */
+  private isCurrent({ secret }: Introduction): boolean {
+    const { view, clock } = this.collaborators;
+    const invitation = invitationWithSecret(view.tables, secret);
+    return !!invitation && invitationEnd(invitation, trustedPins(view.tables), clock.wallMs()) === undefined;
   }
 
   /** Claims that ran side by side would only make each other fail. */
