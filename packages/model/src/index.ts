@@ -117,9 +117,11 @@ export {
   ACL_DISTRUST,
   CHANGE_TIMES,
   COPIED_KEYS,
+  OWNERSHIP,
   PRIMARY_STATUS,
   REPLICATION_STATUS,
   SYNCED_KEYS,
+  type Ownership,
 } from './replication';
 export { PREPARED_QUERY } from './prepared-query';
 export {

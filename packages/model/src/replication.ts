@@ -23,3 +23,15 @@ export const ACL_CONFIRMATION = { kind: REPLICATION_STATUS, name: unscoped('acl/
 
 /** This entry exists only while some of these copies must not be used. */
 export const ACL_DISTRUST = { kind: REPLICATION_STATUS, name: unscoped('acl/distrust') } as const;
+
+/** Which of a datacenter's shared objects are its own, and not copies. */
+export interface Ownership {
+  /** The objects that were last changed up to this index are. Without it, all are. */
+  readonly ownUntil?: number;
+  /** It has been a primary since its last replication. */
+  readonly wasPrimary?: boolean;
+  /** Replication is paused, because it would delete or overwrite these. */
+  readonly lost?: { readonly count: number; readonly first: readonly string[] };
+}
+
+export const OWNERSHIP = { kind: REPLICATION_STATUS, name: unscoped('ownership') } as const;

@@ -27,9 +27,9 @@ export function printInvitation({ role, serverName, servers, pin, secret }: Invi
   return `tribune1_${role}_${Buffer.concat([checksumOf(bytes), bytes]).toString('base64url')}`;
 }
 
-/** Ignores white space, also where a line was wrapped. Its errors never quote the text. */
+/** Ignores quotes and white space, also where a line was wrapped. Its errors never quote the text. */
 export function parseInvitation(text: string): InvitationText {
-  const [, version, role, encoded] = FORM.exec(text.replace(/\s/g, '')) ?? [];
+  const [, version, role, encoded] = FORM.exec(text.replace(/[\s"'`]/g, '')) ?? [];
   if (encoded === undefined)
     throw new Error('this is not an invitation, which begins with "tribune1_server_" or "tribune1_client_"');
   if (version !== '1') throw new Error('this invitation needs a newer version of Tribune');

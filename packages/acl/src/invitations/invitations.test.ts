@@ -16,6 +16,7 @@ describe('the text of an invitation', () => {
 
   test('is read as people paste it', () => {
     expect(parseInvitation(`\uFEFF ${text.slice(0, 60)}\r\n${text.slice(60)}\r\n`)).toEqual(given);
+    for (const quote of '"\'`') expect(parseInvitation(quote + text + quote)).toEqual(given);
   });
 
   test.each([

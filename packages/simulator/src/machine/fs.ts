@@ -39,6 +39,7 @@ class FileSystem {
   readonly stat = (path: string, options?: { readonly throwIfNoEntry?: boolean }): object | undefined =>
     options?.throwIfNoEntry === false && !this.exists(path) ? undefined : statsOf(this.disk.get(path));
 
+  readonly lstat = this.stat;
   readonly fstat = (descriptor: number): object => statsOf(this.opened(descriptor).entry);
 
   readonly readdir = (path: string, options?: { readonly withFileTypes?: boolean }): unknown[] =>

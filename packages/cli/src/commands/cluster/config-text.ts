@@ -33,7 +33,7 @@ const identity = ({ role, datacenter, domain }: Welcome, node: string, { dataDir
     `datacenter = ${quoted(datacenter)}`,
     `data_dir   = ${quoted(dataDir)}`,
     bind !== '' && `bind_addr  = ${quoted(bind)}`,
-    domain !== 'consul' && `domain     = ${quoted(domain)}`,
+    !/^consul\.?$/.test(domain) && `domain     = ${quoted(domain)}`,
   );
 
 const membership = ({ servers, primaryServers, datacenter, primaryDatacenter }: Welcome): string =>

@@ -1,8 +1,8 @@
-import { readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { parseInvitation, type InvitationText } from '@tribune/acl';
 import { readLimited } from '@tribune/platform';
-import { exactText } from '@tribune/platform/file-text';
+import { exactText, readTextFile } from '@tribune/platform/file-text';
 import type { Terminal } from '../../terminal/terminal';
 
 const BYTES_MAX = 64 << 10;
@@ -10,7 +10,8 @@ const BYTES_MAX = 64 << 10;
 /** Reads the invitation from the argument, from the file that it names, or from standard input. */
 export async function givenInvitation(argument: string | undefined, terminal: Terminal): Promise<InvitationText> {
   if (argument === undefined || argument === '-') return parseInvitation(await fromInput(terminal));
-  if (argument.startsWith('@')) return parseInvitation(exactText(readFileSync(argument.slice(1))));
+  if (argument.startsWith('@')) return parseInvitation(readTextFile(argument.slice(1)));
+  if (existsSync(argument)) throw new Error(`to read the invitation from that file, pass @${argument}`);
   const invitation = parseInvitation(argument);
   if (invitation.role === 'server')
     terminal.printError(
@@ -24,10 +25,28 @@ async function fromInput(terminal: Terminal): Promise<string> {
   if (!('isTTY' in stdin && stdin.isTTY)) return exactText(await readLimited(stdin, BYTES_MAX));
   terminal.printError('Paste the invitation:');
   const lines = createInterface({ input: stdin, terminal: false });
+  let text = '';
   try {
-    for await (const line of lines) if (line.trim() !== '') return line;
-    return '';
+    for await (const line of lines) {
+      if (line.trim() === '' && text !== '') break;
+      text += line.trim();
+      if (text === '') continue;
+      if (isInvitation(text)) break;
+      // A mail program or a terminal may have wrapped it.
+      if (text === line.trim())
+        terminal.printError('If the invitation has more lines, paste them. Otherwise press Enter.');
+    }
+    return text;
   } finally {
     lines.close();
+  }
+}
+
+function isInvitation(text: string): boolean {
+  try {
+    parseInvitation(text);
+    return true;
+  } catch {
+    return false;
   }
 }

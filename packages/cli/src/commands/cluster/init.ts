@@ -1,4 +1,4 @@
-import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { lstatSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { newClusterCa } from '@tribune/launcher/cluster-ca';
 import { trustedCertificates, type Welcome } from '@tribune/model';
@@ -92,12 +92,18 @@ async function found(
   const { invitations, report } = firstInvitations(machine.load(config), ca);
   const managementToken = files.pending()?.managementToken ?? systemRandom.uuid();
   const tokenFile = resolve(flags['token-sink-file']);
-  if (existsSync(tokenFile) && !['', managementToken].includes(readFileSync(tokenFile, 'utf8').trim()))
+  if (!canReplace(tokenFile, managementToken))
     throw new CommandError(`${tokenFile} exists already. Move it away, or name another file with -token-sink-file.`);
   files.savePending({ managementToken, report: `${tokenReport(tokenFile)}\n\n${report}` });
   saveToken(tokenFile, managementToken);
   const founding = { managementToken, agentToken: welcome.agentToken, dnsToken: welcome.dnsToken, invitations };
   await files.install(config, { ca, authorities: trustedCertificates(ca), founding, snapshot: backup?.read() });
+}
+
+/** An interrupted run leaves a file that is empty or has the secret. A device or a link can look the same when it is read. */
+function canReplace(path: string, secret: string): boolean {
+  const stats = lstatSync(path, { throwIfNoEntry: false });
+  return !stats || (stats.isFile() && ['', secret].includes(readFileSync(path, 'utf8').trim()));
 }
 
 /** The file is always created anew, so that it has neither another owner nor another mode. */

@@ -54,10 +54,14 @@ export class MachineFiles {
   /** Also makes sure that the directories can be written, before an invitation is used up. */
   savePending(pending: Pending): void {
     const { configDir, dataDir } = this.machine;
+    const isNew = !existsSync(configDir);
     for (const directory of [configDir, dataDir]) {
       makeFolder(directory, 0o750);
       protectDirectory(directory);
     }
+    const owner = this.otherOwner();
+    // Otherwise the agent's user could not read its configuration.
+    if (isNew && owner) chownSync(configDir, 0, owner.gid);
     replacePrivateFile(this.pendingFile, JSON.stringify(pending));
   }
 

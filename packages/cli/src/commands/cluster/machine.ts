@@ -108,7 +108,9 @@ export class Machine {
     } catch (error) {
       if (!(error instanceof ConfigError)) throw error;
       const lines = error.detail.problems.map(problemLine).map((line) => line.replace(/^-hcl: /, ''));
-      throw new CommandError(["The agent's configuration would be invalid:", ...lines].join('\n  '));
+      const lacksAddress = this.bind === '' && lines.some((line) => line.startsWith('advertise_addr:'));
+      const hint = lacksAddress ? '\nChoose the address that other agents reach with -bind.' : '';
+      throw new CommandError(["The agent's configuration would be invalid:", ...lines].join('\n  ') + hint);
     }
   }
 

@@ -1,22 +1,9 @@
-import { PRIMARY_STATUS, REPLICATION_STATUS } from '@tribune/model';
+import { OWNERSHIP, PRIMARY_STATUS, type Ownership } from '@tribune/model';
 import { messageOf, sleep, type Clock, type Logger } from '@tribune/platform';
 import type { Fence } from '@tribune/replica';
 import type { ReadTables, View } from '@tribune/state-store';
-import { unscoped } from '@tribune/tenancy';
 import type { ServerWrites } from '../server-writes';
 import type { SingleTask } from '../single-tasks';
-
-/** Which of a datacenter's shared objects are its own, and not copies. */
-export interface Ownership {
-  /** The objects that were last changed up to this index are. Without it, all are. */
-  readonly ownUntil?: number;
-  /** It has been a primary since its last replication. */
-  readonly wasPrimary?: boolean;
-  /** Replication is paused, because it would delete or overwrite these. */
-  readonly lost?: { readonly count: number; readonly first: readonly string[] };
-}
-
-export const OWNERSHIP = { kind: REPLICATION_STATUS, name: unscoped('ownership') } as const;
 
 const OF_PRIMARY = JSON.stringify({ wasPrimary: true } satisfies Ownership);
 const RETRY_MS = 5_000;

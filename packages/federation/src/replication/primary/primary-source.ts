@@ -1,10 +1,10 @@
 import { ACL_KINDS, BOOTSTRAP_SETTING } from '@tribune/acl';
-import { PRIMARY_STATUS } from '@tribune/model';
+import { OWNERSHIP, PRIMARY_STATUS, type Ownership } from '@tribune/model';
 import type { Fence } from '@tribune/replica';
 import type { EntryRow, ReadTables } from '@tribune/state-store';
 import { ReplicationPaused, Source, type SourcePorts } from '../source/source';
 import { areConsulsCopies, isBuiltIn, labelOf, wouldBeLost } from './own-objects';
-import { OWNERSHIP, ownershipIn, type Ownership } from './ownership';
+import { ownershipIn } from './ownership';
 
 /** The reason for a pause names this many objects. */
 const NAMED_MAX = 5;
