@@ -3,7 +3,7 @@ import { keyPolicy } from './key-policy';
 function policyOf({ stored = 9, lowest = 9, ofSender = 9, areRequired = true, security = 'plain' as unknown }) {
   const members = { lowestLevel: lowest, serverById: () => (ofSender === 0 ? undefined : { level: ofSender }) };
   const gossipKeys = { areRequired, current: async () => [] };
-  return keyPolicy({ gossipKeys, security } as never, { enforcedLevel: stored }, members as never)!;
+  return keyPolicy({ gossipKeys, security } as never, { enforcedLevel: stored }, members as never, () => [])!;
 }
 
 test.each([

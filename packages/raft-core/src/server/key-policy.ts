@@ -9,6 +9,7 @@ export function keyPolicy(
   { gossipKeys, security }: Pick<RaftServerCollaborators, 'gossipKeys' | 'security'>,
   machine: Pick<StateMachine, 'enforcedLevel'>,
   members: Pick<LanMembers, 'lowestLevel' | 'serverById'>,
+  addresses: KeyPolicy['addresses'],
 ): KeyPolicy | undefined {
   // A server with an empty disk has no level, but it knows every sender from gossip.
   const announcedWith = (sender: string): number =>
@@ -16,6 +17,7 @@ export function keyPolicy(
   return (
     gossipKeys && {
       keys: () => gossipKeys.current(),
+      addresses,
       asks: () => gossipKeys.areRequired && (security === 'plain' || !security.settings.verifyIncoming),
       requires: (sender) => Math.max(machine.enforcedLevel, announcedWith(sender)) >= KEY_PROOF_LEVEL,
     }

@@ -304,13 +304,13 @@ class Server implements RaftServer {
       {
         addressBook: (id) => this.addressOf(id),
         facts: () => ({ cluster: this.identity?.id, aclMode: storedAclMode(this.view.tables)?.Mode }),
-        keyPolicy: keyPolicy(collaborators, replicated.machine, members),
+        keyPolicy: keyPolicy(collaborators, replicated.machine, members, () => this.ownAddresses(grpc.port)),
         clock: collaborators.clock,
         logger: collaborators.logger.child('transport'),
       },
     );
     const isStarting = (): boolean => !this.catchUp?.isReady && !this.follower?.isCurrent;
-    const grpc = rpcPort(() => this.options, { collaborators, metrics, transport, members, isStarting });
+    const grpc: GrpcServer = rpcPort(() => this.options, { collaborators, metrics, transport, members, isStarting });
     this.serve(grpc);
     collaborators.addServices?.(grpc);
     this.grpc = grpc;
@@ -433,6 +433,12 @@ class Server implements RaftServer {
     if (members.consulServers().some(({ tags }) => tags.id === id) || members.isOnlyOfConsul(id)) return undefined;
     const configured = this.configuredAddress(id);
     return members.serverById(id, configured)?.rpcAddress ?? configured;
+  }
+
+  /** Gossip can spell the address differently, and a separate one may be away. */
+  private ownAddresses(port: number): readonly string[] {
+    const own = advertised(this.options.advertiseAddress, port);
+    return [own, this.members.serverById(this.options.id, own)?.rpcAddress ?? own];
   }
 
   private configuredAddress(id: string): string | undefined {

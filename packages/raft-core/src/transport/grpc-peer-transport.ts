@@ -72,6 +72,8 @@ type SnapshotClient = Client & {
     callback: requestCallback<object>,
   ): ClientWritableStream<Sent<RaftProto['SnapshotPart']>>;
 };
+/** The server that a call names as its sender, and what is known about that claim. */
+type Caller = { readonly from: ServerId; readonly isGenuine: boolean; readonly proof: Proof };
 type Peer = Readonly<Record<Lane, PeerLane>> & { readonly commitNotices: CommitNotices; readonly outage: Outage };
 
 /**
@@ -143,11 +145,13 @@ export class GrpcPeerTransport implements PeerTransport {
 
   async sendSnapshot(given: SnapshotHeader, chunks: AsyncIterable<Uint8Array>, signal: AbortSignal): Promise<void> {
     const header = { ...given, ...this.collaborators.facts?.() };
-    const client = this.connect(header.to)?.client;
-    if (!client) throw new Error(`the address of ${header.to} is not known`);
+    const connection = this.connect(header.to);
+    if (!connection) throw new Error(`the address of ${header.to} is not known`);
+    const client = connection.client as SnapshotClient;
+    const metadata = (): Metadata => this.metadataFor(header.to, connection.address);
     try {
-      const arrived = await progressOf(client as SnapshotClient, header, this.metadataFor(header.to));
-      await upload(client as SnapshotClient, this.metadataFor(header.to), partsToWire(header, chunks, arrived), signal);
+      const arrived = await progressOf(client, header, metadata());
+      await upload(client, metadata(), partsToWire(header, chunks, arrived), signal);
     } finally {
       client.close();
     }
@@ -163,7 +167,7 @@ export class GrpcPeerTransport implements PeerTransport {
       proveKey: unary((request) => this.keyProof.prove(request)),
       snapshotProgress: unary(async (request, call) => {
         const header = headerFromWire(request);
-        await this.assertSender(call.metadata, header);
+        this.assertSender(await this.callerOf(call.metadata), header);
         return progressToWire(this.receiver?.snapshotProgress?.(header));
       }),
       installSnapshot: (call, callback) => {
@@ -182,9 +186,7 @@ export class GrpcPeerTransport implements PeerTransport {
   private async accept(stream: Exchange): Promise<void> {
     // A stream that fails in the meantime must not end the process.
     stream.on('error', () => undefined);
-    const from = this.identity.claimed(stream.metadata);
-    const isGenuine = await this.identity.isFrom(from, stream.metadata);
-    const proof = isGenuine ? await this.keyProof.check(from, stream.metadata) : 'unconfirmed';
+    const { from, isGenuine, proof } = await this.callerOf(stream.metadata);
     if (!isGenuine || !this.keyProof.admits(from, proof)) return this.reject(from, proof, stream);
     if (!this.isRunning || stream.cancelled) return void stream.end();
     // After an interruption of the network the former stream may end much later. It is not the connection any more.
@@ -244,24 +246,29 @@ export class GrpcPeerTransport implements PeerTransport {
 
   private async receive(call: Upload): Promise<void> {
     const parts = call[Symbol.asyncIterator]() as AsyncIterator<Received<RaftProto['SnapshotPart']>>;
-    const first = await parts.next();
+    // The sender of an interrupted snapshot reads much of it before the first part, and its ticket would expire meanwhile.
+    const [caller, first] = await Promise.all([this.callerOf(call.metadata), parts.next()]);
     if (first.done || !this.receiver) throw new Error('the snapshot stream is empty');
     const header = headerFromWire(first.value.header);
-    await this.assertSender(call.metadata, header);
+    this.assertSender(caller, header);
     const skipped = this.skippedOf(header, first.value.header?.skipped ?? 0);
     await this.receiver.snapshot({ ...header, skipped }, chunksFromWire(parts, skipped));
   }
 
-  private async assertSender(metadata: Metadata, { from }: SnapshotHeader): Promise<void> {
+  private async callerOf(metadata: Metadata): Promise<Caller> {
+    const from = this.identity.claimed(metadata);
     const isGenuine = await this.identity.isFrom(from, metadata);
-    const proof = isGenuine ? await this.keyProof.check(from, metadata) : 'unconfirmed';
-    if (isGenuine && this.keyProof.admits(from, proof)) return;
+    return { from, isGenuine, proof: isGenuine ? await this.keyProof.check(from, metadata) : 'unconfirmed' };
+  }
+
+  private assertSender({ from: caller, isGenuine, proof }: Caller, { from }: SnapshotHeader): void {
+    if (caller === from && isGenuine && this.keyProof.admits(from, proof)) return;
     throw proof === 'keyless' ? new Error(NO_KEY) : invalid('header.from', `${from} did not send this snapshot`);
   }
 
   /** Returns the metadata of one call. */
-  private metadataFor(peer: ServerId): Metadata {
-    return this.keyProof.withTicket(peer, this.identity.metadataFor(peer));
+  private metadataFor(peer: ServerId, address: string): Metadata {
+    return this.keyProof.withTicket(peer, address, this.identity.metadataFor(peer));
   }
 
   /** The sender skips chunks that were received before. This may have changed meanwhile. */
@@ -297,8 +304,8 @@ export class GrpcPeerTransport implements PeerTransport {
 
   private newLane(id: ServerId, lane: Lane): PeerLane {
     const { controlQueueMax = 4096, bulkQueueMax = 256, retryMs = 50 } = this.options;
-    const metadata = (): Metadata => {
-      const ofStream = this.metadataFor(id);
+    const metadata = (address: string): Metadata => {
+      const ofStream = this.metadataFor(id, address);
       ofStream.set('raft-lane', lane);
       return ofStream;
     };

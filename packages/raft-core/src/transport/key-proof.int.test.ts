@@ -17,15 +17,30 @@ afterEach(async () => {
   for (const part of running.splice(0)) await part.stop();
 });
 
-async function start(id: string, keys: readonly string[]) {
-  const seen = { terms: [] as number[], snapshots: 0, warnings: '', streams: [] as Metadata[], isRequired: true };
-  const keyPolicy = { keys: async () => keys, asks: () => keys.length > 0, requires: () => seen.isRequired };
+async function start(id: string, keys: readonly string[], clock = systemClock) {
+  const seen = {
+    terms: [] as number[],
+    snapshots: 0,
+    warnings: '',
+    streams: [] as Metadata[],
+    isRequired: true,
+    arrived: undefined as any,
+    proofs: 0,
+  };
+  const own = () => [`127.0.0.1:${server.port}`];
+  const keyPolicy = {
+    keys: async () => keys,
+    addresses: own,
+    asks: () => keys.length > 0,
+    requires: () => seen.isRequired,
+  };
   const logger = Object.assign(Object.create(silentLogger), { warn: (text: string) => (seen.warnings += text) });
-  const parts = { addressBook: (peer: string) => addresses.get(peer), keyPolicy, clock: systemClock, logger };
+  const parts = { addressBook: (peer: string) => addresses.get(peer), keyPolicy, clock, logger };
   const transport = new GrpcPeerTransport({ id, security: 'plain' }, parts);
   transport.attach({
     message: ({ term }) => void seen.terms.push(term),
     peerClosed: () => undefined,
+    snapshotProgress: () => seen.arrived,
     async snapshot(_header, chunks) {
       for await (const _chunk of chunks);
       seen.snapshots++;
@@ -36,8 +51,12 @@ async function start(id: string, keys: readonly string[]) {
     seen.streams.push(stream.metadata);
     service.exchange(stream);
   };
+  const proveKey: typeof service.proveKey = (call, callback) => {
+    service.proveKey(call, callback);
+    seen.proofs++;
+  };
   const server = new GrpcServer({ security: 'plain', address: '127.0.0.1:0' }, silentLogger);
-  await server.add(SERVICE, { ...service, exchange }).start();
+  await server.add(SERVICE, { ...service, exchange, proveKey }).start();
   await transport.start();
   addresses.set(id, `127.0.0.1:${server.port}`);
   running.push(transport, server);
@@ -52,15 +71,25 @@ const sendUntil = ({ transport }: Server, term: number, holds: () => boolean) =>
     return holds();
   });
 
-function sendSnapshot({ transport }: Server): Promise<void> {
+/** Opens a stream to `b` with this metadata, and waits until it is accepted or refused. */
+async function sendWith(metadata: Metadata, term: number): Promise<void> {
+  const client = openClient<any>(SERVICE, { security: 'plain', address: addresses.get('b')! });
+  const stream = client.exchange(metadata).resume();
+  stream.end(messageToWire(heartbeat(term)));
+  await new Promise((resolve) => stream.on('end', resolve).on('error', resolve));
+  client.close();
+}
+
+async function* state() {
+  yield Buffer.from('state');
+}
+
+function sendSnapshot({ transport }: Server, chunks: AsyncIterable<Buffer> = state()): Promise<void> {
   const meta = {
     index: 9,
     term: 2,
     configuration: { voters: [{ id: 'a', address: 'a:1' }], outgoing: [], learners: [] },
   };
-  const chunks = (async function* () {
-    yield Buffer.from('state');
-  })();
   return transport.sendSnapshot({ from: 'a', to: 'b', term: 3, meta, bytes: 5 }, chunks, new AbortController().signal);
 }
 
@@ -110,21 +139,41 @@ test.each([
   await sendUntil(a, 1, () => b.terms.includes(1));
   const recorded = b.streams[0]!.clone();
   change(recorded);
-  const client = openClient<any>(SERVICE, { security: 'plain', address: addresses.get('b')! });
-  const stream = client.exchange(recorded).resume();
-  stream.write(messageToWire(heartbeat(99)));
-  await new Promise((resolve) => stream.on('end', resolve).on('error', resolve));
-  client.close();
+  await sendWith(recorded, 99);
   await sendUntil(a, 2, () => b.terms.includes(2));
   expect(b.terms).not.toContain(99);
+});
+
+test("a ticket that was sent to a server's former address is useless at its new one", async () => {
+  const [a, stranger] = [await start('a', [OLD]), await start('b', [])];
+  await sendUntil(a, 1, () => stranger.streams.length > 0);
+  const b = await start('b', [OLD]);
+  await sendWith(stranger.streams[0]!.clone(), 99);
+  a.transport.addressChanged('b');
+  await sendUntil(a, 2, () => b.terms.includes(2));
+  expect(b.terms).not.toContain(99);
+});
+
+test('a snapshot arrives although its sender reads it for longer than a ticket lasts', async () => {
+  let aheadMs = 0;
+  const clock = Object.assign(Object.create(systemClock), { monotonicMs: () => systemClock.monotonicMs() + aheadMs });
+  const [a, b] = [await start('a', [OLD], clock), await start('b', [OLD])];
+  b.arrived = { chunks: 1, bytes: 5, sha256: Buffer.alloc(32) };
+  async function* slowState() {
+    await eventually(() => a.proofs === 2);
+    aheadMs = 60_000;
+    yield* state();
+  }
+  await sendSnapshot(a, { [Symbol.asyncIterator]: slowState });
+  expect(b.snapshots).toBe(1);
 });
 
 test('a sender confirms a ticket once, only to its receiver, and only for a while', async () => {
   let nowMs = 0;
   const sender = new KeyProof('a', undefined, { monotonicMs: () => nowMs } as never, () => undefined);
-  const issue = (): string => sender.withTicket('b', new Map() as never).get('raft-ticket') as never;
+  const issue = (): string => sender.withTicket('b', 'b:1', new Map() as never).get('raft-ticket') as never;
   const confirms = async (from: string, ticket: string) =>
-    (await sender.prove({ from, ticket, challenge: 'c' })).confirmed;
+    (await sender.prove({ from, ticket, challenge: 'c', addresses: ['b:1'] })).confirmed;
   const [used, late] = [issue(), issue()];
   expect([await confirms('c', used), await confirms('b', used), await confirms('b', used)]).toEqual([
     false,

@@ -19,6 +19,8 @@ const KEYS_MAX = 16;
 export interface KeyPolicy {
   /** Returns this server's gossip keys, in base64. */
   keys(): Promise<readonly string[]>;
+  /** Returns the addresses at which other servers call this one. */
+  addresses(): readonly string[];
   /** Whether senders are asked for a proof. */
   asks(): boolean;
   /** Whether this sender is refused without one. */
@@ -28,6 +30,12 @@ export interface KeyPolicy {
 /** `keyless`: the sender has none of the keys, or is too old to prove one. `unconfirmed`: it has not confirmed that the call is its own. */
 export type Proof = 'given' | 'unasked' | 'keyless' | 'unconfirmed';
 
+interface Issued {
+  readonly peer: ServerId;
+  readonly address: string;
+  readonly endsMs: number;
+}
+
 type ProofRequest = Received<RaftProto['ProveKeyRequest']>;
 
 /**
@@ -35,10 +43,11 @@ type ProofRequest = Received<RaftProto['ProveKeyRequest']>;
  * it back to the sender's known address with a random challenge, and the sender signs both with each of its keys. Any common key
  * counts, so no step of a rotation separates two servers.
  *
- * The challenge makes a recorded proof useless. A recorded call is useless because each side accepts its ticket only once.
+ * The challenge makes a recorded proof useless. A recorded call is useless because each side accepts its ticket only once. A ticket
+ * counts only for the address to which it was sent, so a machine at a server's former address cannot use it at the new one.
  */
 export class KeyProof {
-  private readonly issued = new BoundedMap<string, { peer: ServerId; endsMs: number }>({ sizeMax: TICKETS_MAX });
+  private readonly issued = new BoundedMap<string, Issued>({ sizeMax: TICKETS_MAX });
   private readonly seen = new BoundedMap<string, true>({ sizeMax: TICKETS_MAX });
   private checks = 0;
 
@@ -50,10 +59,10 @@ export class KeyProof {
     private readonly connect: (id: ServerId) => Client | undefined,
   ) {}
 
-  /** Adds a ticket to the metadata of one call to `peer`. */
-  withTicket(peer: ServerId, metadata: Metadata): Metadata {
+  /** Adds a ticket to the metadata of one call to `peer` at `address`. */
+  withTicket(peer: ServerId, address: string, metadata: Metadata): Metadata {
     const ticket = randomUUID();
-    this.issued.set(ticket, { peer, endsMs: this.clock.monotonicMs() + TICKET_MS });
+    this.issued.set(ticket, { peer, address, endsMs: this.clock.monotonicMs() + TICKET_MS });
     metadata.set(TICKET, ticket);
     return metadata;
   }
@@ -61,8 +70,8 @@ export class KeyProof {
   /** Answers `ProveKey`. */
   async prove(request: ProofRequest): Promise<{ confirmed: boolean; proofs: string[] }> {
     const issued = this.issued.get(request.ticket);
-    if (issued?.peer !== request.from || issued.endsMs < this.clock.monotonicMs())
-      return { confirmed: false, proofs: [] };
+    const isReceiver = issued?.peer === request.from && request.addresses.includes(issued.address);
+    if (!isReceiver || issued.endsMs < this.clock.monotonicMs()) return { confirmed: false, proofs: [] };
     this.issued.delete(request.ticket);
     const keys = (await this.policy?.keys()) ?? [];
     return { confirmed: true, proofs: keys.slice(0, KEYS_MAX).map((key) => signature(key, this.id, request)) };
@@ -88,7 +97,7 @@ export class KeyProof {
     const client = this.connect(sender);
     if (!client) return 'unconfirmed';
     const ask: Ask<RaftProto['RaftTransport']> = (method, request) => callUnary(client, method, request, TIMEOUT_MS);
-    const request = { from: this.id, ticket, challenge: randomUUID() };
+    const request = { from: this.id, ticket, challenge: randomUUID(), addresses: [...policy.addresses()] };
     try {
       const [{ confirmed, proofs }, keys] = await Promise.all([ask('proveKey', request), policy.keys()]);
       if (!confirmed) return 'unconfirmed';
@@ -102,7 +111,7 @@ export class KeyProof {
 }
 
 /** It names both servers, so that nobody can pass on a challenge to another server and use its answer. */
-const signature = (key: string, sender: ServerId, { from, ticket, challenge }: ProofRequest): string =>
+const signature = (key: string, sender: ServerId, { from, ticket, challenge, addresses }: ProofRequest): string =>
   createHmac('sha256', Buffer.from(key, 'base64'))
-    .update(JSON.stringify(['tribune.raft.v1.ProveKey', sender, from, ticket, challenge]))
+    .update(JSON.stringify(['tribune.raft.v1.ProveKey', sender, from, ticket, challenge, addresses]))
     .digest('base64');

@@ -14,8 +14,8 @@ export const PACKED_METADATA = 'raft-packed';
 const OPENING_MS = 300;
 
 export interface LaneSettings {
-  /** Returns the metadata of a new stream. */
-  readonly metadata: () => Metadata;
+  /** Returns the metadata of a new stream to this address. */
+  readonly metadata: (address: string) => Metadata;
   /** Is called when the peer has refused a stream for lack of its gossip key. */
   readonly onRefused: () => void;
   /** Messages that were written and not yet sent; above it new ones are dropped. */
@@ -94,7 +94,7 @@ export class PeerLane {
     this.detourFromMs = Math.min(this.detourFromMs, this.clock.monotonicMs() + OPENING_MS);
     const connection = this.connect();
     if (!connection) return undefined;
-    const stream = (connection.client as ExchangeClient).exchange(this.settings.metadata());
+    const stream = (connection.client as ExchangeClient).exchange(this.settings.metadata(connection.address));
     callDirectly(stream);
     this.connection = connection;
     this.stream = stream;
