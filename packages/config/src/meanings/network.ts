@@ -91,7 +91,8 @@ export const networkTopics: readonly Topic[] = [
       'limits.http_max_request_body_size':
         'The maximum size of a request body in bytes, except for keys and transactions.',
       'limits.kv_max_value_size': 'The maximum size of a value in bytes, up to 16 MiB.',
-      'limits.txn_max_req_len': "The maximum size of a transaction's request in bytes, up to 32 MiB. With `?bulk` it can be larger.",
+      'limits.txn_max_req_len':
+        "The maximum size of a transaction's request in bytes, up to 32 MiB. With `?bulk` it can be larger.",
     },
   },
 ];
