@@ -1,3 +1,12 @@
+# An installation keeps its mode for good:
+#   secure   TLS, default-deny ACLs and a gossip key. Other pods reach the API only with TLS.
+#   manual   HTTP and gRPC are open in plain text, and `tls`, `configSecret` and `components` decide the rest.
+# If empty, a new installation is secure, and an existing one stays as it is. Tools that only render the chart must set it.
+mode: ""
+
+# Name of your own Secret with the keys that the README lists. If empty, the chart generates RELEASE-secrets.
+secret: ""
+
 image:
   repository: tribune/agent
   # The chart's appVersion if empty.
@@ -23,9 +32,10 @@ serviceAccount:
 
 datacenter: dc1
 
-# Name of a Secret whose files (*.hcl, *.json) are further configuration of all agents, for example `encrypt`, the gossip key.
+# Name of a Secret whose files (*.hcl, *.json) are further configuration of all agents.
 configSecret: ""
 
+# These apply to `mode: manual`.
 tls:
   # Encrypts and authenticates everything between agents, and adds HTTPS (8501) and gRPC with TLS (8503). HTTP on 8500 stays, for the probes.
   enabled: false
@@ -53,9 +63,9 @@ server:
 
 # Runs each component of the servers in its own container, with TLS, gossip encryption, default-deny ACLs and the web UI.
 components:
-  # This is chosen when the release is installed. `tls` stays disabled, because the certificates are in the Secret below.
+  # This is chosen when the release is installed. `tls` stays disabled, because the certificates are in the Secret above.
   enabled: false
-  # Name of your own Secret with the keys that the README lists. If empty, the chart generates RELEASE-secrets.
+  # The same as `secret` above.
   secret: ""
   # Each `image` overrides fields of the one above, for example `{ repository: tribune/gossip, tag: 1.2.3 }`.
   # raft-core has `server.resources`.
@@ -105,7 +115,7 @@ dns:
   replacement:
     # Its image with the tag. If empty, the pods run Tribune's gateway.
     image: ""
-    # Name of a Secret with its ACL token in the key `dns.token`. With `components.enabled`, the default is their Secret.
+    # Name of a Secret with its ACL token in the key `dns.token`. In the secure mode and with `components.enabled`, the default is the Secret above.
     tokenSecret: ""
     resources:
       requests: { cpu: 50m, memory: 96Mi }

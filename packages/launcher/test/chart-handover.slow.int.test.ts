@@ -3,13 +3,15 @@ import { randomBytes } from 'node:crypto';
 import { createSocket, type Socket } from 'node:dgram';
 import { once } from 'node:events';
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { createServer as createHttpServer } from 'node:http';
+import * as http from 'node:http';
+import * as https from 'node:https';
 import { type AddressInfo, connect, createServer, type Server } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream';
 import { text } from 'node:stream/consumers';
-import { freePort, onLinux } from '@tribune/testkit';
+import * as x509 from '@tribune/platform/x509';
+import { freePort, onLinux, tlsFilesOf } from '@tribune/testkit';
 
 interface Handover {
   listen(port: number): Promise<Server>;
@@ -24,7 +26,7 @@ const { objectionTo } = require(`${FILES}/rollback-check.js`) as {
 };
 const { relayDns, relayTo } = require(`${FILES}/relay.js`) as {
   relayDns(port: number, successor: object, signal: AbortSignal): [Socket, Server];
-  relayTo(successor: object): Server;
+  relayTo(successor: object, tls?: object): Server;
 };
 
 const folder = mkdtempSync(join(tmpdir(), 'tribune-handover-'));
@@ -92,17 +94,39 @@ test('a pod takes no data for which it has not asked', async () => {
   expect(owner).not.toHaveBeenCalled();
 });
 
-test('a replaced pod holds a renewal until its successor listens, and refuses other writes', async () => {
-  const port = await freePort();
-  const relay = relayTo({ host: '127.0.0.1', port });
-  const api = `http://127.0.0.1:${await portOf(relay)}/v1`;
-  const renewal = fetch(`${api}/session/renew/a-1`, { method: 'PUT', headers: { 'X-Consul-Token': 'secret' } });
-  await once(relay, 'request');
-  expect((await fetch(`${api}/lease/register`, { method: 'PUT' })).status).toBe(429);
-  servers.push(
-    createHttpServer(({ headers }, response) => response.end(headers['x-consul-token'])).listen(port, '127.0.0.1'),
-  );
-  expect(await (await renewal).text()).toBe('secret');
+async function newTls(): Promise<Record<'ca' | 'cert' | 'key' | 'servername', string>> {
+  const [ca, cert, key] = Object.values(await tlsFilesOf(x509, folder, Date.now()));
+  return { ca: ca!, cert: cert!, key: key!, servername: 'server.dc1.consul' };
+}
+
+async function put(port: number, path: string, tls?: { ca: string; servername: string }): Promise<string> {
+  const options = { host: '127.0.0.1', port, path, method: 'PUT', headers: { 'X-Consul-Token': 'secret' }, ...tls };
+  const [response] = await once((tls ? https : http).request(options).end(), 'response');
+  return `${response.statusCode} ${await text(response)}`;
+}
+
+const echoToken: http.RequestListener = ({ headers }, response) => response.end(headers['x-consul-token']);
+
+test.each(['HTTP', 'HTTPS'])(
+  'a replaced pod holds a renewal over %s until its successor listens, and refuses other writes',
+  async (protocol) => {
+    const [port, tls] = [await freePort(), protocol === 'HTTPS' ? await newTls() : undefined];
+    const relay = relayTo({ host: '127.0.0.1', port }, tls);
+    const own = await portOf(relay);
+    const renewal = put(own, '/v1/session/renew/a-1', tls);
+    await once(relay, 'request');
+    expect(await put(own, '/v1/lease/register', tls)).toMatch(/^429/);
+    servers.push((tls ? https.createServer(tls, echoToken) : http.createServer(echoToken)).listen(port, '127.0.0.1'));
+    expect(await renewal).toBe('200 secret');
+  },
+);
+
+test('a replaced pod sends no token to a successor with a certificate of another CA', async () => {
+  const [tls, handler] = [await newTls(), jest.fn()];
+  const port = await portOf(https.createServer(await newTls(), handler));
+  const own = await portOf(relayTo({ host: '127.0.0.1', port }, tls));
+  await expect(put(own, '/v1/session/renew/a-1', tls)).rejects.toThrow('hang up');
+  expect(handler).not.toHaveBeenCalled();
 });
 
 test('a replaced pod holds DNS queries until its successor listens', async () => {

@@ -12,16 +12,28 @@ const KUBERNETES_VERSIONS = ['1.34', '1.35', '1.36', '1.37'];
 const TOOLS = join(process.env.XDG_CACHE_HOME ?? join(homedir(), '.cache'), 'tribune', 'tools');
 const KUBERNETES = join(root, 'deploy', 'kubernetes');
 const CHART = join(KUBERNETES, 'chart');
+const MODES = ['secure', 'manual'];
 
 /** Files of the kustomize base and the part of the chart that each is rendered from. */
 const RENDERED = [
-  { file: 'base/server.yaml', template: 'server.yaml', values: [] },
-  { file: 'base/dns.yaml', template: 'dns.yaml', values: [] },
-  { file: 'client/client.yaml', template: 'client.yaml', values: ['client.enabled=true', 'client.handover=none'] },
-  { file: 'client-node-handover/client.yaml', template: 'client.yaml', values: ['client.enabled=true'] },
-  { file: 'coredns.yaml', template: 'coredns.yaml', values: ['dns.coredns=true', 'dns.clusterIP=10.96.0.53'] },
+  ...MODES.flatMap((mode) =>
+    [
+      { file: 'base/server.yaml', template: 'server.yaml', values: [] },
+      { file: 'base/dns.yaml', template: 'dns.yaml', values: [] },
+      ...(mode === 'secure' ? [{ file: 'base/tokens.yaml', template: 'tokens.yaml', values: [] }] : []),
+      { file: 'client/client.yaml', template: 'client.yaml', values: ['client.enabled=true', 'client.handover=none'] },
+      { file: 'client-node-handover/client.yaml', template: 'client.yaml', values: ['client.enabled=true'] },
+    ].map(({ file, template, values }) => ({ file: `${mode}/${file}`, template, values: [`mode=${mode}`, ...values] })),
+  ),
+  {
+    file: 'coredns.yaml',
+    template: 'coredns.yaml',
+    values: ['mode=secure', 'dns.coredns=true', 'dns.clusterIP=10.96.0.53'],
+  },
 ];
-const OVERLAYS = ['base', 'overlays/development', 'overlays/production'];
+const OVERLAYS = MODES.flatMap((mode) =>
+  ['base', 'overlays/development', 'overlays/production'].map((path) => `${mode}/${path}`),
+);
 /** Values that enable all options of the chart. */
 const ALL_VALUES = [
   'client.enabled=true',
@@ -40,14 +52,8 @@ const ALL_VALUES = [
   'server.config.log_level=debug',
   'server.requireSeparateNodes=false',
   'server.storage.storageClassName=fast',
-  'tls.enabled=true',
 ];
-const COMPONENT_VALUES = [
-  ...ALL_VALUES,
-  'tls.enabled=false',
-  'components.enabled=true',
-  'components.catalog-api.replicas=2',
-];
+const COMPONENT_VALUES = [...ALL_VALUES, 'components.enabled=true', 'components.catalog-api.replicas=2'];
 
 function run(command, argv, options = {}) {
   const { status, stdout, stderr, error } = spawnSync(command, argv, { encoding: 'utf8', ...options });
@@ -109,10 +115,11 @@ const renderChart = (helm, release, argv) => run(helm, ['template', release, CHA
 
 function render(helm, { template, values }) {
   const rendered = renderChart(helm, 'tribune', ['--show-only', `templates/${template}`, ...set(values)]);
-  // Helm 4 ends with an empty line more than Helm 3.
+  // The chart's Job has a new name in each revision. Helm 4 ends with an empty line more than Helm 3.
   return `${rendered
     .replace(/^---\n# Source: .*\n/gm, '---\n')
     .replace(/^---\n/, '')
+    .replace(/ +# A Job can .*\n( +name: tribune-tokens)-\w+/, '$1')
     .trimEnd()}\n`;
 }
 
@@ -139,10 +146,17 @@ function checkKubernetes(folder) {
   const helm = goTool('helm', 'helm.sh/helm/v3/cmd/helm@v3.22.1');
   const kustomize = goTool('kustomize', 'sigs.k8s.io/kustomize/kustomize/v5@v5.7.1');
   compareBase(helm, process.argv.includes('--write'));
-  run(helm, ['lint', '--strict', CHART, ...KUBERNETES_VERSION]);
-  validate('chart', renderChart(helm, 'tribune', []), folder);
-  validate('chart with all options', renderChart(helm, 'other', set(ALL_VALUES)), folder);
-  validate('chart with separate components', renderChart(helm, 'other', set(COMPONENT_VALUES)), folder);
+  for (const mode of MODES) {
+    const chart = (release, values) => renderChart(helm, release, set([`mode=${mode}`, ...values]));
+    run(helm, ['lint', '--strict', CHART, ...KUBERNETES_VERSION, ...set([`mode=${mode}`])]);
+    validate(`${mode} chart`, chart('tribune', []), folder);
+    validate(
+      `${mode} chart with all options`,
+      chart('other', [...ALL_VALUES, `tls.enabled=${mode === 'manual'}`]),
+      folder,
+    );
+    validate(`${mode} chart with separate components`, chart('other', COMPONENT_VALUES), folder);
+  }
   for (const overlay of OVERLAYS) validate(overlay, run(kustomize, ['build', join(KUBERNETES, overlay)]), folder);
   validate('coredns', readFileSync(join(KUBERNETES, 'coredns.yaml'), 'utf8'), folder);
 }

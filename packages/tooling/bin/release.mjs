@@ -41,7 +41,10 @@ async function changedFiles(version) {
   const edits = [
     ['deploy/kubernetes/chart/Chart.yaml', /(?<=^(version|appVersion): ).*/gm],
     ...withImage.map((path) => [path, /(?<=tribune\/agent:).*/g]),
-    ['deploy/kubernetes/overlays/production/kustomization.yaml', /(?<=newTag: ).*/],
+    ...['secure', 'manual'].map((mode) => [
+      `deploy/kubernetes/${mode}/overlays/production/kustomization.yaml`,
+      /(?<=newTag: ).*/,
+    ]),
   ];
   return [
     ...manifests.map((path) => [path, versionedManifest(read(path), version)]),

@@ -3,9 +3,11 @@
 const { createSocket } = require('node:dgram');
 const { once } = require('node:events');
 const { createServer, request } = require('node:http');
+const { createServer: createHttpsServer } = require('node:https');
 const { connect, createServer: createTcpServer, isIPv6 } = require('node:net');
 const { pipeline } = require('node:stream/promises');
 const { setTimeout: sleep } = require('node:timers/promises');
+const { connect: connectTls } = require('node:tls');
 
 const RENEWAL = /^\/v1\/session\/renew\/[\w-]+(\?|$)/;
 const HOLD_MS = 10_000;
@@ -25,22 +27,24 @@ async function connection(successor) {
   }
 }
 
-async function pass(successor, incoming, response) {
+async function pass(successor, tls, incoming, response) {
   const { method, url: path, headers } = incoming;
   const socket = await connection(successor);
   if (response.destroyed) return void socket.destroy();
   response.once('close', () => socket.destroy());
-  const outgoing = request({ method, path, headers: { ...headers, connection: 'close' }, createConnection: () => socket });
+  const createConnection = () => (tls ? connectTls({ socket, ca: tls.ca, servername: tls.servername }) : socket);
+  const outgoing = request({ method, path, headers: { ...headers, connection: 'close' }, createConnection });
   const [answer] = await once(incoming.pipe(outgoing.on('error', () => response.destroy())), 'response');
   await pipeline(answer, response.writeHead(answer.statusCode, answer.rawHeaders));
 }
 
-/** Returns a server that relays to this `host` and `port`. */
-exports.relayTo = (successor) => {
-  const server = createServer((incoming, response) => {
+/** Returns a server that relays to this `host` and `port`. For HTTPS, `tls` has its `cert` and `key`, and the successor's `ca` and `servername`. */
+exports.relayTo = (successor, tls) => {
+  const server = tls ? createHttpsServer({ cert: tls.cert, key: tls.key }) : createServer();
+  server.on('request', (incoming, response) => {
     // Kubernetes would delete a pod that is not ready, and then continue the rollout even if its successor never gets ready.
     if (incoming.url === '/healthz') response.end('ok\n');
-    else if (incoming.method === 'GET' || RENEWAL.test(incoming.url)) pass(successor, incoming, response).catch(() => response.destroy());
+    else if (incoming.method === 'GET' || RENEWAL.test(incoming.url)) pass(successor, tls, incoming, response).catch(() => response.destroy());
     else response.writeHead(429, { connection: 'close', 'retry-after': 1 }).end('The agent is restarting. Try again.');
   });
   server.maxConnections = CONNECTIONS_MAX;

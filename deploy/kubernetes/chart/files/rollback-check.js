@@ -1,13 +1,19 @@
 // Refuses a `helm rollback` that needs the steps of `helm upgrade`. It asks the servers, and has no access to the Kubernetes API.
+const { once } = require('node:events');
+const http = require('node:http');
+const https = require('node:https');
+const { json } = require('node:stream/consumers');
+
 const TIMEOUT_MS = 10_000;
 
-/** Resolves with undefined if the server does not respond. */
-async function serverAt(host) {
-  const signal = AbortSignal.timeout(TIMEOUT_MS);
-  const response = await fetch(`http://${host}:8500/v1/status/peers?stale`, { signal }).catch(() => undefined);
+/** Resolves with undefined if the server does not respond. With a `servername`, it is asked by HTTPS. */
+async function serverAt(host, servername) {
+  const options = { host, path: '/v1/status/peers?stale', signal: AbortSignal.timeout(TIMEOUT_MS) };
+  const request = servername ? https.get({ ...options, port: 8501, servername }) : http.get({ ...options, port: 8500 });
+  const [response] = await once(request.on('error', () => {}), 'response').catch(() => []);
   if (!response) return undefined;
-  const peers = await response.json().catch(() => []);
-  return { peers: peers?.length, tlsStage: response.headers.get('X-Tribune-Tls-Stage') ?? undefined };
+  const peers = await json(response).catch(() => []);
+  return { peers: peers?.length, tlsStage: response.headers['x-tribune-tls-stage'] };
 }
 
 /** Pods that have never joined can go, but a server must confirm that. With no replicas at all, the servers only pause. */
@@ -32,11 +38,11 @@ function objectionTo(target, installed, servers) {
 }
 
 /** Earlier charts do not record what is installed. */
-async function main({ RELEASE, NAMESPACE, TARGET, INSTALLED = TARGET, SERVERS = `${RELEASE}-server` }) {
+async function main({ RELEASE, NAMESPACE, TARGET, INSTALLED = TARGET, SERVERS = `${RELEASE}-server`, TLS_SERVER_NAME }) {
   const [target, installed] = [JSON.parse(TARGET), JSON.parse(INSTALLED)];
   // One more name finds the pods of `kubectl scale`.
   const length = Math.max(installed.replicas, target.replicas + 1);
-  const servers = await Promise.all(Array.from({ length }, (_, index) => serverAt(`${SERVERS}-${index}.${SERVERS}`)));
+  const servers = await Promise.all(Array.from({ length }, (_, index) => serverAt(`${SERVERS}-${index}.${SERVERS}`, TLS_SERVER_NAME)));
   const objection = objectionTo(target, installed, servers);
   if (!objection) process.exit(0);
   console.error(`This rollback would ${objection}, which can end the quorum. Nothing was changed.

@@ -9,7 +9,7 @@ const { setTimeout: sleep } = require('node:timers/promises');
 const { NodeHandover } = require('./node-handover.js');
 const { relayDns, relayTo } = require('./relay.js');
 
-const { POD_NAMESPACE, DAEMON_SET, NODE_NAME, TRIBUNE_ADMIN_SOCKET } = process.env;
+const { POD_NAMESPACE, DAEMON_SET, NODE_NAME, RELAY_CERTIFICATES, TRIBUNE_ADMIN_SOCKET } = process.env;
 const DATA = '/tribune/data';
 const CONFIG = '/tribune/config';
 const OWN_SETTINGS = fs.readFileSync(`${CONFIG}/agent.json`);
@@ -17,7 +17,7 @@ const NODE_ID = `${DATA}/node-id`;
 /** The startup probe creates this file when the agent has reached a server, and passes while it exists. */
 const CONNECTED = `${DATA}/has-connected`;
 const PORT = 8309;
-const HTTP_PORT = 8500;
+const HTTP_PORT = RELAY_CERTIFICATES ? 8501 : 8500;
 const DNS_PORT = 8600;
 /** Within this time, kube-proxy takes a deleted pod out of the Services. */
 const DRAIN_MS = 5_000;
@@ -96,9 +96,14 @@ async function handOver(send) {
   }
 }
 
+function relayTls() {
+  const [ca, cert, key] = ['ca.crt', 'tls.crt', 'tls.key'].map((name) => fs.readFileSync(`${RELAY_CERTIFICATES}/${name}`));
+  return { ca, cert, key, servername: DAEMON_SET };
+}
+
 /** Relays until this pod ends. If the successor fails or is rolled back, the agent runs here again. */
 async function standBy(host) {
-  const relay = relayTo({ host, port: HTTP_PORT }).on('error', logFailure).listen(HTTP_PORT);
+  const relay = relayTo({ host, port: HTTP_PORT }, RELAY_CERTIFICATES && relayTls()).on('error', logFailure).listen(HTTP_PORT);
   const dns = new AbortController();
   for (const listener of relayDns(DNS_PORT, { host, port: DNS_PORT }, dns.signal)) listener.on('error', logFailure);
   for (let misses = 0; misses < PROBES_MAX; await sleep(1000)) misses = (await onNode.isKeptBy(host)) ? 0 : misses + 1;

@@ -9,7 +9,7 @@ Their names differ from those of Tribune's gateway, so that an upgrade replaces 
 {{- $domain := $config.domain | default "consul" | trimSuffix "." }}
 {{- $usesTls := ge (int (include "tribune.tlsStage" .)) 2 }}
 {{- $generated := "" }}
-{{- if (.Values.components).enabled }}{{ $generated = include "tribune.secretName" . }}{{ end }}
+{{- if include "tribune.hasSecrets" . }}{{ $generated = include "tribune.secretName" . }}{{ end }}
 {{- $files := list }}
 {{- with $given.tokenSecret | default $generated }}{{ $files = append $files (list "DNS_TOKEN" . "dns.token") }}{{ end }}
 {{- if $usesTls }}{{ $files = append $files (list "TLS_CA" ($generated | default .Values.tls.secret) "ca.crt") }}{{ end }}

@@ -29,11 +29,11 @@
   {{- $wasApart := false }}
   {{- range .spec.template.spec.containers }}{{ if eq .name "raft-core" }}{{ $wasApart = true }}{{ end }}{{ end }}
   {{- if ne $isApart $wasApart }}
-    {{- fail (printf "components.enabled cannot change in an installed release, because its agents would no longer trust each other. Keep --set components.enabled=%t, or install a second release and move to it, as the chart's README shows under \"Change the layout\"." $wasApart) }}
+    {{- fail (printf "components.enabled cannot change in an installed release, because its agents would no longer trust each other. Keep --set components.enabled=%t, or install a second release and move to it, as the chart's README shows under \"Move to another release\"." $wasApart) }}
   {{- end }}
 {{- end }}
 {{- if and $isApart .Values.tls.enabled }}
-  {{- fail "components.enabled includes TLS. Leave tls.enabled unset, and put certificates of your own into components.secret." }}
+  {{- fail "components.enabled includes TLS. Leave tls.enabled unset, and put certificates of your own into the Secret that the value secret names." }}
 {{- end }}
 {{- end }}
 

@@ -4,11 +4,14 @@
 {{- $config := dict "server" false "datacenter" .Values.datacenter "client_addr" "0.0.0.0" "ports" $ports "retry_interval" "5s" }}
 {{- $usesTls := ge (int (include "tribune.tlsStage" .)) 2 }}
 {{- if $usesTls }}{{ $config = mergeOverwrite $config (include "tribune.clientTls" . | fromYaml) }}{{ end }}
-{{- $isApart := (.Values.components).enabled }}
-{{- if $isApart }}{{ $config = merge $config (pick (include "tribune.componentDefaults" . | fromYaml) "acl") }}{{ end }}
+{{- $hasSecrets := include "tribune.hasSecrets" . }}
+{{- if $hasSecrets }}{{ $config = mergeOverwrite $config (include "tribune.defaultDeny" . | fromYaml) }}{{ end }}
+{{- $isSecure := include "tribune.isSecure" . }}
+{{- if $isSecure }}{{ $config = mergeOverwrite $config (include "tribune.secureListeners" . | fromYaml) }}{{ end }}
 {{- $config = mergeOverwrite $config (deepCopy .Values.client.config) }}
 {{- $keepsData := eq (include "tribune.handover" .) "node" }}
-{{- $pod := dict "root" . "role" .Values.client }}
+{{- $pod := dict "root" . "role" .Values.client "probed" (include "tribune.probedPort" .) }}
+{{- $api := dict "root" . "hasTls" false }}
 {{- if $keepsData }}
 apiVersion: v1
 kind: ConfigMap
@@ -59,8 +62,7 @@ spec:
     {{- include "tribune.selector" . | nindent 4 }}
     app.kubernetes.io/component: client
   ports:
-    - { name: http, port: 8500, targetPort: http }
-    - { name: grpc, port: 8502, targetPort: grpc }
+    {{- include "tribune.apiServicePorts" $api | trim | nindent 4 }}
 ---
 apiVersion: apps/v1
 kind: DaemonSet
@@ -87,7 +89,7 @@ spec:
       annotations:
         checksum/config: {{ toJson $config | sha256sum }}
         prometheus.io/scrape: "true"
-        prometheus.io/port: "8500"
+        {{- include "tribune.scrapedPort" . | nindent 8 }}
     spec:
       {{- include "tribune.pod" $pod | nindent 6 }}
       containers:
@@ -113,6 +115,10 @@ spec:
                 fieldRef: { fieldPath: metadata.namespace }
             - name: DAEMON_SET
               value: {{ $name }}
+            {{- if $isSecure }}
+            - name: RELAY_CERTIFICATES
+              value: /tribune/tls
+            {{- end }}
             {{- end }}
           {{- include "tribune.agentContainer" $pod | nindent 10 }}
           {{- if $keepsData }}
@@ -127,7 +133,7 @@ spec:
                 - -ec
                 - |
                   test -e /tribune/data/has-connected && exit
-                  exec 3<> "/dev/tcp/$POD_IP/8500"
+                  exec 3<> "/dev/tcp/{{ if $isSecure }}127.0.0.1{{ else }}$POD_IP{{ end }}/8500"
                   printf 'GET /readyz HTTP/1.0\r\n\r\n' >&3
                   tail -n 1 <&3 | { read -r state; echo "$state"; test "$state" = ready; }
                   touch /tribune/data/has-connected
@@ -135,22 +141,25 @@ spec:
             timeoutSeconds: 10
             failureThreshold: 600
           readinessProbe:
-            httpGet: { path: /healthz, port: http }
+            httpGet: { path: /healthz, {{ $pod.probed }} }
             periodSeconds: 1
             timeoutSeconds: 3
             failureThreshold: 10
           ports:
-            {{- include "tribune.ports" . | nindent 12 }}
+            {{- include "tribune.ports" $api | nindent 12 }}
             {{- if $keepsData }}
             - { name: handover, containerPort: 8309 }
             {{- end }}
           resources:
             {{- toYaml .Values.client.resources | nindent 12 }}
       volumes:
-        {{- include "tribune.configVolume" (dict "root" . "name" $name) | nindent 8 }}
-        {{- if include "tribune.hasTls" . }}
+        {{- include "tribune.configVolume" (dict "root" . "name" $name "keys" (list "gossip.json" "tokens.json")) | nindent 8 }}
+        {{- if $isSecure }}
         - name: tls
-          secret: { secretName: {{ if $isApart }}{{ include "tribune.secretName" . }}{{ else }}{{ .Values.tls.secret }}{{ end }}, items: [{ key: ca.crt, path: ca.crt }] }
+          {{- include "tribune.certificateFiles" (dict "root" . "certificate" "client") | nindent 10 }}
+        {{- else if include "tribune.hasTls" . }}
+        - name: tls
+          secret: { secretName: {{ if $hasSecrets }}{{ include "tribune.secretName" . }}{{ else }}{{ .Values.tls.secret }}{{ end }}, items: [{ key: ca.crt, path: ca.crt }] }
         {{- end }}
         - name: data
           emptyDir: {}

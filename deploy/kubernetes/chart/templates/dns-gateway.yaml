@@ -1,11 +1,13 @@
 {{- if and (gt (int .Values.dns.gateways) 0) (not (.Values.components).enabled) }}
 {{- $name := printf "%s-dns-gateway" .Release.Name }}
-{{- $pod := dict "root" . "role" .Values.dns }}
+{{- $pod := dict "root" . "role" .Values.dns "probed" "port: http" }}
 {{- $usesTls := ge (int (include "tribune.tlsStage" .)) 2 }}
 {{- $address := printf "%s:%d" .Release.Name (ternary 8503 8502 $usesTls) }}
 {{- $pieces := dict "run" (list "dns-gateway") "catalog-api" (dict "address" $address) }}
 {{- $config := dict "server" true "datacenter" .Values.datacenter "client_addr" "0.0.0.0" "pieces" $pieces }}
 {{- if $usesTls }}{{ $config = mergeOverwrite $config (omit (include "tribune.clientTls" . | fromYaml) "auto_encrypt") }}{{ end }}
+{{- $isSecure := include "tribune.isSecure" . }}
+{{- if $isSecure }}{{ $_ := set $config "acl" (dict "enabled" true "token_files" (dict "dns" "/tribune/config/dns.token")) }}{{ end }}
 # `tribune agent` with one piece. It asks the servers through their public gRPC API, and keeps all names in memory.
 apiVersion: v1
 kind: ConfigMap
@@ -49,7 +51,7 @@ spec:
           env:
             - { name: TRIBUNE_ADMIN_ADDRESS, value: "0.0.0.0:8601" }
           {{- include "tribune.agentContainer" $pod | nindent 10 }}
-          {{- include "tribune.readiness" . | nindent 10 }}
+          {{- include "tribune.readiness" $pod | nindent 10 }}
           lifecycle:
             preStop:
               exec:
@@ -63,8 +65,11 @@ spec:
             requests: { cpu: 50m, memory: 96Mi }
             limits: { memory: 256Mi }
       volumes:
-        {{- include "tribune.configVolume" (dict "root" . "name" $name) | nindent 8 }}
-        {{- if .Values.tls.enabled }}
+        {{- include "tribune.configVolume" (dict "root" . "name" $name "keys" (list "dns.token")) | nindent 8 }}
+        {{- if $isSecure }}
+        - name: tls
+          {{- include "tribune.certificateFiles" (dict "root" . "certificate" "client") | nindent 10 }}
+        {{- else if .Values.tls.enabled }}
         - name: tls
           secret: { secretName: {{ .Values.tls.secret }}, items: [{ key: ca.crt, path: ca.crt }] }
         {{- end }}

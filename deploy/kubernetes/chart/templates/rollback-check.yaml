@@ -2,6 +2,7 @@
 {{- if lookup "apps/v1" "StatefulSet" .Release.Namespace "" }}
 {{- $name := printf "%s-rollback" .Release.Name }}
 {{- $pod := dict "root" . "role" .Values.server }}
+{{- $isSecure := include "tribune.isSecure" . }}
 {{- $stage := include "tribune.tlsStageOf" (include "tribune.serverConfig" . | fromJson) }}
 {{- $revision := dict "replicas" (int .Values.server.replicas) "tlsStage" (int $stage) "hasClients" .Values.client.enabled | toJson }}
 # The hook of an earlier revision reads here what is installed.
@@ -51,10 +52,23 @@ spec:
             {{- if (.Values.components).enabled }}
             - { name: SERVERS, value: {{ .Release.Name }}-catalog-api }
             {{- end }}
+            {{- if $isSecure }}
+            - { name: TLS_SERVER_NAME, value: server.{{ include "tribune.certificateDomain" . }} }
+            - { name: NODE_EXTRA_CA_CERTS, value: /tribune/secrets/ca.crt }
+            {{- end }}
             - name: INSTALLED
               valueFrom:
                 configMapKeyRef: { name: {{ $name }}, key: installed, optional: true }
           resources:
             requests: { cpu: 50m, memory: 64Mi }
             limits: { memory: 128Mi }
+      {{- if $isSecure }}
+          volumeMounts:
+            - { name: secrets, mountPath: /tribune/secrets, readOnly: true }
+      volumes:
+        - name: secrets
+          projected:
+            sources:
+              {{- include "tribune.secretFiles" (dict "root" . "keys" (list "ca.crt")) | nindent 14 }}
+      {{- end }}
 {{- end }}

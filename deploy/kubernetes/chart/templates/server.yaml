@@ -1,5 +1,6 @@
 {{- $name := printf "%s-server" .Release.Name }}
-{{- $pod := dict "root" . "role" .Values.server }}
+{{- $pod := dict "root" . "role" .Values.server "probed" (include "tribune.probedPort" .) }}
+{{- $api := dict "root" . "hasTls" (include "tribune.hasTls" .) }}
 {{- $config := include "tribune.serverConfig" . | fromJson }}
 {{- $isApart := (.Values.components).enabled }}
 {{- include "tribune.checkLayout" . }}
@@ -44,12 +45,7 @@ spec:
     {{- include "tribune.selector" . | nindent 4 }}
     app.kubernetes.io/component: {{ if $isApart }}catalog-api{{ else }}server{{ end }}
   ports:
-    - { name: http, port: 8500, targetPort: http }
-    - { name: grpc, port: 8502, targetPort: grpc }
-    {{- if include "tribune.hasTls" . }}
-    - { name: https, port: 8501, targetPort: https }
-    - { name: grpc-tls, port: 8503, targetPort: grpc-tls }
-    {{- end }}
+    {{- include "tribune.apiServicePorts" $api | trim | nindent 4 }}
 ---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
@@ -96,7 +92,7 @@ spec:
         checksum/config: {{ toJson $config | sha256sum }}
         {{- if not $isApart }}
         prometheus.io/scrape: "true"
-        prometheus.io/port: "8500"
+        {{- include "tribune.scrapedPort" . | nindent 8 }}
         {{- end }}
     spec:
       {{- include "tribune.pod" $pod | nindent 6 }}
@@ -147,20 +143,19 @@ spec:
                 fieldRef: { fieldPath: status.podIP }
           {{- include "tribune.agentContainer" $pod | nindent 10 }}
             - { name: pod, mountPath: /tribune/pod, readOnly: true }
-          {{- include "tribune.readiness" . | nindent 10 }}
+          {{- include "tribune.readiness" $pod | nindent 10 }}
           {{- include "tribune.serverLifecycle" (dict "config" $config "drain" (include "tribune.drain" .)) | nindent 10 }}
           ports:
-            {{- include "tribune.ports" . | nindent 12 }}
+            {{- include "tribune.ports" $api | nindent 12 }}
             - { name: rpc, containerPort: 8300 }
-            {{- if .Values.tls.enabled }}
-            - { name: https, containerPort: 8501 }
-            - { name: grpc-tls, containerPort: 8503 }
-            {{- end }}
           resources:
             {{- toYaml .Values.server.resources | nindent 12 }}
       volumes:
-        {{- include "tribune.configVolume" (dict "root" . "name" $name) | nindent 8 }}
-        {{- if .Values.tls.enabled }}
+        {{- include "tribune.configVolume" (dict "root" . "name" $name "keys" (list "gossip.json" "tokens.json" "management.json")) | nindent 8 }}
+        {{- if include "tribune.isSecure" . }}
+        - name: tls
+          {{- include "tribune.certificateFiles" (dict "root" . "certificate" "server") | nindent 10 }}
+        {{- else if .Values.tls.enabled }}
         - name: tls
           secret: { secretName: {{ .Values.tls.secret }}, defaultMode: 0440 }
         {{- end }}
@@ -171,6 +166,10 @@ spec:
   volumeClaimTemplates:
     - metadata:
         name: data
+        {{- if include "tribune.isSecure" . }}
+        # Kubernetes lets nobody change this, and the volumes keep it after the release is uninstalled.
+        annotations: { tribune/mode: secure }
+        {{- end }}
       spec:
         accessModes: [ReadWriteOnce]
         {{- with .Values.server.storage.storageClassName }}

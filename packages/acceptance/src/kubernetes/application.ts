@@ -8,9 +8,9 @@ import type { Shell } from '../lab/shell';
 const NAME = 'application';
 const HOLDING = /Starting handler\n$/;
 const SAMPLE_MIN = 18;
-const AGENT = 'tribune-client.tribune:8500';
+const CA_FILE = '/ca/ca.pem';
 /** A Service refuses connections until kube-proxy has added its first ready pod, which can be after Helm has returned. */
-const AWAIT_SERVICE = ['curl', '-sS', '--retry', '30', '--retry-delay', '1', '--retry-connrefused', `${AGENT}/healthz`];
+const AWAIT_SERVICE = ['sh', '-c', 'curl -sS --retry 30 --retry-delay 1 --retry-connrefused $CONSUL_HTTP_ADDR/healthz'];
 
 /** The application needs these permissions. */
 export const APPLICATION_RULES = `service "web" { policy = "write" } node_prefix "" { policy = "read" }
@@ -37,7 +37,9 @@ export class Application {
     lockFlags: readonly string[] = ['-monitor-retry=30'],
   ): Promise<Application> {
     await kubernetes.operate(`kubectl delete pod ${NAME} --ignore-not-found --grace-period=3`);
-    await kubernetes.api.create('/api/v1/namespaces/default/pods', podWith(token, lockFlags));
+    // The README saves this file for a release that has no API in plain text.
+    const ca = await kubernetes.run('[ ! -e ca.pem ] || cat ca.pem');
+    await kubernetes.api.create('/api/v1/namespaces/default/pods', podWith(token, ca, lockFlags));
     const application = new Application(kubernetes);
     await eventually('the lock', async () => expect(await application.lockLog()).toMatch(HOLDING) ?? true, PATIENTLY);
     await application.recovers();
@@ -83,15 +85,23 @@ export class Application {
   }
 }
 
-function podWith(token: string, lockFlags: readonly string[]): object {
+function podWith(token: string, ca: string, lockFlags: readonly string[]): object {
   const common = {
     image: `tribune/agent:${versionOf(ROOT)}`,
     resources: { requests: { cpu: '100m' } },
     env: [
       { name: 'POD_IP', valueFrom: { fieldRef: { fieldPath: 'status.podIP' } } },
-      { name: 'CONSUL_HTTP_ADDR', value: AGENT },
+      {
+        name: 'CONSUL_HTTP_ADDR',
+        value: ca ? 'https://tribune-client.tribune:8501' : 'http://tribune-client.tribune:8500',
+      },
       { name: 'CONSUL_HTTP_TOKEN', value: token },
+      ...(ca ? ['CONSUL_CACERT', 'CURL_CA_BUNDLE', 'NODE_EXTRA_CA_CERTS'] : []).map((name) => ({
+        name,
+        value: CA_FILE,
+      })),
     ],
+    volumeMounts: [{ name: 'ca', mountPath: '/ca' }],
   };
   const initContainers = [{ ...common, name: 'await-service', command: AWAIT_SERVICE }];
   const containers = [
@@ -102,5 +112,10 @@ function podWith(token: string, lockFlags: readonly string[]): object {
       command: ['tribune', 'lock', '-verbose', ...lockFlags, 'app/leader', 'exec sleep infinity'],
     },
   ];
-  return { metadata: { name: NAME }, spec: { nodeName: 'node1', restartPolicy: 'Never', initContainers, containers } };
+  const items = [{ path: 'ca.pem', fieldRef: { fieldPath: "metadata.annotations['ca']" } }];
+  const volumes = [{ name: 'ca', downwardAPI: { items } }];
+  return {
+    metadata: { name: NAME, annotations: { ca } },
+    spec: { nodeName: 'node1', restartPolicy: 'Never', initContainers, containers, volumes },
+  };
 }

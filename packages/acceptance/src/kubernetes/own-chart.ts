@@ -5,6 +5,8 @@ import { readme } from './pages';
 
 export const UPGRADE = 'helm upgrade tribune deploy/kubernetes/chart -n tribune --reuse-values';
 export const CLIENTS = 'app.kubernetes.io/component=client';
+export const RESTRICTED_NAMESPACE = `kubectl create namespace tribune
+  kubectl label namespace tribune pod-security.kubernetes.io/enforce=restricted`;
 
 /** All nodes share the machine's cores, so client agents get more of them, and gossip is more patient. */
 const LAB_VALUES = [
@@ -20,12 +22,11 @@ export const withValues = (block: string, ...values: readonly string[]): string 
 export const restartOf = (workload: string): string =>
   `kubectl -n tribune rollout restart ${workload}; kubectl -n tribune rollout status ${workload} --timeout=5m`;
 
-/** Follows the README to TLS and default-deny ACLs, under the Pod Security level `restricted`. `adapt` can change each block. */
+/** Follows the README, under the Pod Security level `restricted`. `adapt` can change its `helm install`. */
 export async function installSecurely(kubernetes: Kubernetes, adapt = (block: string): string => block): Promise<void> {
-  await kubernetes.operate(readme('Create the certificate'));
-  await kubernetes.operate('kubectl label namespace tribune pod-security.kubernetes.io/enforce=restricted');
-  for (const step of ["Choose the agents' tokens", 'Start the servers', 'Create the tokens', 'Start the client agents'])
-    await kubernetes.operate(withValues(adapt(readme(step))));
+  await kubernetes.operate(RESTRICTED_NAMESPACE);
+  await kubernetes.operate(withValues(adapt(readme('Install'))));
+  await kubernetes.operate(readme('Install', 1));
 }
 
 /** Returns a shell in a server's pod that has the management token. */

@@ -2,17 +2,22 @@
 // `/report` returns what has happened since the last report.
 const { Resolver, lookup } = require('node:dns/promises');
 const { once } = require('node:events');
-const { createServer, request } = require('node:http');
+const { createServer } = require('node:http');
 const { text } = require('node:stream/consumers');
 
-const { POD_IP, CONSUL_HTTP_TOKEN } = process.env;
+const { POD_IP, CONSUL_HTTP_ADDR, CONSUL_HTTP_TOKEN } = process.env;
+const { protocol, port } = new URL(CONSUL_HTTP_ADDR);
+const { request } = require(protocol === 'https:' ? 'node:https' : 'node:http');
 const LIMIT_MS = 10_000;
 const INTERVAL_MS = 400;
 
-async function ask(service, path, body) {
+async function ask({ address, servername }, path, body) {
   const headers = { 'X-Consul-Token': CONSUL_HTTP_TOKEN };
   const options = { method: body ? 'PUT' : 'GET', agent: false, headers, signal: AbortSignal.timeout(LIMIT_MS) };
-  const [response] = await once(request(`http://${service}:8500/v1${path}`, options).end(body), 'response');
+  const [response] = await once(
+    request(`${protocol}//${address}:${port}/v1${path}`, { ...options, servername }).end(body),
+    'response',
+  );
   const answer = await text(response);
   if (response.statusCode !== 200) throw new Error(`${response.statusCode} ${answer}`);
   return answer;
@@ -29,12 +34,14 @@ async function resolve(server) {
 }
 
 async function main() {
-  const services = ['tribune', 'tribune-client', 'tribune-dns'].map((name) => lookup(`${name}.tribune`, 4));
-  const [servers, client, dns] = (await Promise.all(services)).map(({ address }) => address);
+  const find = async (servername) => ({ ...(await lookup(servername, 4)), servername });
+  const [servers, client, dns] = await Promise.all(
+    ['tribune', 'tribune-client', 'tribune-dns'].map((name) => find(`${name}.tribune`)),
+  );
   const requests = {
     write: () => ask(servers, '/kv/app/time', String(Date.now())),
     health: () => ask(client, '/health/service/web?passing&stale').then(expectOwnAddress),
-    dns: () => resolve(dns).then(expectOwnAddress),
+    dns: () => resolve(dns.address).then(expectOwnAddress),
   };
   let report = { succeeded: 0, failures: [] };
   createServer(({ url }, response) => {

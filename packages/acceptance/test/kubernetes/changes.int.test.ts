@@ -11,7 +11,7 @@ let kubernetes: Kubernetes;
 let application: Application;
 beforeEach(async () => {
   kubernetes = await Kubernetes.start({ nodes: 1, images: [await agentImage()] });
-  const install = withValues(readme('Try it'), 'server.requireSeparateNodes=false');
+  const install = withValues(readme('The manual mode'), 'server.requireSeparateNodes=false');
   expect(await kubernetes.operate(install)).not.toContain('WARNING');
   application = await Application.start(kubernetes);
 });
@@ -76,7 +76,7 @@ test('the overrides reach the pods, which run as any user', async () => {
   ];
   await kubernetes.operate(`helm uninstall tribune -n tribune --wait; kubectl -n tribune delete pvc --all
     kubectl label node node1 pool=core; kubectl -n tribune create serviceaccount vault
-    ${withValues(readme('Try it'), ...values)}`);
+    ${withValues(readme('The manual mode'), ...values)}`);
   const pods = await kubernetes.pods('tribune', 'app.kubernetes.io/name=tribune');
   const shared = { imagePullSecrets: [{ name: 'login' }], nodeSelector: { pool: 'core', 'kubernetes.io/os': 'linux' } };
   expect(pods.map(({ spec }) => spec)).toMatchObject([

@@ -6,6 +6,7 @@ import {
   createApplicationToken,
   managementShell,
   restartOf,
+  RESTRICTED_NAMESPACE,
   UPGRADE,
   withValues,
 } from '../../src/kubernetes/own-chart';
@@ -32,8 +33,7 @@ beforeAll(async () => {
   const { archive, names } = await agentImage();
   const image = { archive, names: [...names, `${REGISTRY}/tribune/agent:NEW`] };
   kubernetes = await Kubernetes.start({ nodes: 1, images: [image, await exampleImage()] });
-  await kubernetes.operate(`kubectl create namespace tribune
-    kubectl label namespace tribune pod-security.kubernetes.io/enforce=restricted\n${INSTALL}`);
+  await kubernetes.operate(`${RESTRICTED_NAMESPACE}\n${INSTALL}${readme('Install', 1)}`);
   operator = await managementShell(kubernetes, API_POD);
   application = await Application.start(kubernetes, await createApplicationToken(kubernetes, API_POD));
   await application.shell.run('setsid tribune watch -type=key -key=app/color cat &> /tmp/watched < /dev/null &');
@@ -50,7 +50,7 @@ async function ofPods(components: string, path: string): Promise<string[]> {
 /** Writes through the replica, and waits until the application's watch has reported that. */
 async function expectWatch(): Promise<void> {
   const value = randomUUID();
-  await application.shell.run(`tribune kv put -http-addr=tribune-replicas.tribune:8500 app/color ${value}`);
+  await application.shell.run(`tribune kv put -http-addr=https://tribune-replicas.tribune:8501 app/color ${value}`);
   await prints(application.shell, 'cat /tmp/watched', new RegExp(btoa(value)));
 }
 

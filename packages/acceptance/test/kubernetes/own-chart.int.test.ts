@@ -38,12 +38,12 @@ async function clientOn(node: string): Promise<string> {
 }
 
 test('the README leads to TLS, default-deny ACLs and names in the whole cluster, and gives no pod access to the API', async () => {
-  const ca = await kubernetes.run('cat consul-agent-ca.pem');
-  const write = `echo '${ca}' > /tmp/ca.pem; curl -sS --cacert /tmp/ca.pem -X PUT https://tribune.tribune.svc:8501/v1/kv/app/a`;
-  expect(await application.shell.run(write)).toContain('Permission denied');
-  expect(await application.shell.run('curl -sS -X PUT tribune-client.tribune:8500/v1/agent/reload')).toContain(
-    'Permission denied',
-  );
+  for (const url of ['tribune.tribune.svc:8501/v1/kv/app/a', 'tribune-client.tribune:8501/v1/agent/reload'])
+    expect(await application.shell.run(`curl -sS -X PUT https://${url}`)).toContain('Permission denied');
+  await prints(server, 'tribune keyring -list', /\[6\/6\]/);
+  for (const { status } of await kubernetes.pods('tribune', 'app.kubernetes.io/component+in+(server,client)'))
+    for (const port of [8500, 8502])
+      await expect(application.shell.run(`curl -sS ${status.podIP}:${port}`)).rejects.toThrow('Failed to connect');
   expect(await kubernetes.run('kubectl -n tribune get roles,rolebindings -o name')).toBe('');
   expect(JSON.stringify(await kubernetes.pods('tribune', CLIENTS))).not.toContain('serviceAccountToken');
   await kubernetes.operate(readme('Names in the whole cluster'));
@@ -88,6 +88,14 @@ test('an agent that cannot start stops the rollout at one node, where the previo
   await kubernetes.operate('helm rollback tribune -n tribune --wait');
   await eventually('the previous pods', async () => (await names()).join() === before.join(), PATIENTLY);
   await application.expectUndisturbed();
+});
+
+test('the check before a rollback reaches the servers', async () => {
+  await kubernetes.operate(`${UPGRADE} --set server.replicas=5`);
+  await prints(kubernetes, 'kubectl -n tribune get pods', /tribune-server-4/);
+  // The new pods find no node, so they may go. Only a server that responds can tell that.
+  await kubernetes.operate('helm rollback tribune -n tribune --wait');
+  await application.recovers();
 });
 
 test('the agent of a deleted client pod leaves', async () => {

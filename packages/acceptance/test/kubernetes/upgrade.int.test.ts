@@ -2,12 +2,13 @@ import { Application } from '../../src/kubernetes/application';
 import {
   CLIENTS,
   createApplicationToken,
-  installSecurely,
   managementShell,
   restartOf,
+  RESTRICTED_NAMESPACE,
   UPGRADE,
+  withValues,
 } from '../../src/kubernetes/own-chart';
-import { readme } from '../../src/kubernetes/pages';
+import { earlierReadme, readme } from '../../src/kubernetes/pages';
 import { expectEarlierCommands } from '../../src/lab/earlier-commands';
 import { Kubernetes } from '../../src/lab/kubernetes/cluster';
 import { agentImage } from '../../src/lab/kubernetes/images';
@@ -15,6 +16,13 @@ import { prints, type Shell } from '../../src/lab/shell';
 
 /** This is the previous release, with its built checkout. */
 const [[VERSION, CHECKOUT]] = Object.entries(JSON.parse(process.env['TRIBUNE_KUBERNETES']!));
+const STEPS = [
+  'Create the certificate',
+  "Choose the agents' tokens",
+  'Start the servers',
+  'Create the tokens',
+  'Start the client agents',
+];
 const ROLES = 'kubectl -n tribune get roles -o name';
 const NEW_IMAGE = `${UPGRADE} --wait --set image.repository=tribune/agent`;
 const ROLLBACK = 'helm rollback tribune -n tribune --wait';
@@ -30,11 +38,13 @@ afterEach(() => kubernetes.dispose());
 /** Installs the chart and the image of a release, and stores a key. */
 async function install(values: string): Promise<{ server: Shell; token: string }> {
   kubernetes = await Kubernetes.start({ nodes: 1, images: [await agentImage(), await agentImage(CHECKOUT)] });
-  await installSecurely(kubernetes, (block) =>
-    block
+  await kubernetes.operate(RESTRICTED_NAMESPACE);
+  for (const step of STEPS) {
+    const block = earlierReadme(CHECKOUT, step)
       .replace('deploy/', `${CHECKOUT}/deploy/`)
-      .replace(/image.repository=\S+/, `image.repository=released/agent,server.requireSeparateNodes=false,${values}`),
-  );
+      .replace(/image.repository=\S+/, `image.repository=released/agent,server.requireSeparateNodes=false,${values}`);
+    await kubernetes.operate(withValues(block));
+  }
   const server = await managementShell(kubernetes);
   await server.run('tribune kv put color blue');
   return { server, token: await createApplicationToken(kubernetes) };
@@ -70,12 +80,31 @@ test('one upgrade frees a release of its shared Secret, and keeps its lock', asy
   await continueAfterUpgrade(token);
 });
 
-test('the overlays of kustomize work, also on top of those of the previous release', async () => {
+async function startForOverlays(): Promise<void> {
   const image = await agentImage();
   const names = [...new Set([...image.names, `docker.io/tribune/agent:${VERSION}`])];
   kubernetes = await Kubernetes.start({ nodes: 3, images: [{ ...image, names }] });
+}
+
+test('a new installation with kustomize is secure', async () => {
+  await startForOverlays();
+  const secret = readme('Argo CD and other tools that only render the chart');
+  await kubernetes.operate(`${readme('Kustomize')}${secret}${ROLLED_OUT}\n${readme('Install', 1)}`);
+  const application = await Application.start(kubernetes, await createApplicationToken(kubernetes));
+  await expect(application.shell.run('CONSUL_HTTP_TOKEN= tribune kv get app/time')).rejects.toThrow(
+    'Permission denied',
+  );
+  await kubernetes.operate(`kubectl apply -k deploy/kubernetes/secure/overlays/development
+    ${secret.replaceAll('-n tribune', '-n default')}kubectl rollout status sts/tribune-server --timeout=5m`);
+  await kubernetes.operate(`${readme('Kustomize')}${restartOf('daemonset/tribune-client')}`);
+  await application.expectUndisturbed();
+});
+
+test('the manual overlays of kustomize work, also on top of those of the previous release', async () => {
+  await startForOverlays();
   await kubernetes.operate(`kubectl apply -k ${CHECKOUT}/deploy/kubernetes/overlays/production; ${ROLLED_OUT}`);
-  await kubernetes.operate(`${readme('Kustomize')}${ROLLED_OUT}`);
+  await kubernetes.operate(`for overlay in production development; do kubectl apply -k deploy/kubernetes/manual/overlays/$overlay; done
+    ${ROLLED_OUT}`);
   await prints(kubernetes.shell('default', 'tribune-server-0'), 'tribune operator raft list-peers', /leader/);
   const application = await Application.start(kubernetes);
   await kubernetes.operate(restartOf('daemonset/tribune-client'));

@@ -21,7 +21,7 @@ export const selectsHashicorpChart = (args) => selectedFiles(args).some((file) =
 export function runKubernetes(args) {
   const files = selectedFiles(args);
   const { version, commit } = PREVIOUS_RELEASE;
-  const checkouts = files.some((file) => file.startsWith('upgrade')) ? { [version]: checkout(commit) } : {};
+  const checkouts = files.some((file) => /^(modes|upgrade)/.test(file)) ? { [version]: checkout(commit) } : {};
   const variables = {
     TRIBUNE_KUBERNETES: JSON.stringify(checkouts),
     ...(selectsHashicorpChart(args) && { TRIBUNE_ENVOY: envoyBinary() }),

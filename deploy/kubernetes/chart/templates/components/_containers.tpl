@@ -1,24 +1,3 @@
-{{/* The gateways belong to no server, so a server expects none of its own. */}}
-{{- define "tribune.componentDefaults" -}}
-acl: { enabled: true, default_policy: deny, enable_token_persistence: true }
-ui_config: { enabled: true }
-ports: { dns: -1 }
-{{- end }}
-
-{{- define "tribune.secretName" -}}
-{{ .Values.components.secret | default (print .Release.Name "-secrets") }}
-{{- end }}
-
-{{/* This source of a projected volume has only the `keys` of the Secret. */}}
-{{- define "tribune.secretFiles" -}}
-- secret:
-    name: {{ include "tribune.secretName" .root }}
-    items:
-      {{- range .keys }}
-      - { key: {{ . }}, path: {{ . }} }
-      {{- end }}
-{{- end }}
-
 {{/* Each `kind` of component can read only the secrets that it needs. */}}
 {{- define "tribune.componentVolumes" -}}
 {{- $isGateway := eq .kind "dns-gateway" }}
@@ -36,13 +15,7 @@ ports: { dns: -1 }
           name: {{ .root.Values.configSecret }}
       {{- end }}
 - name: {{ .kind }}-tls
-  secret:
-    secretName: {{ include "tribune.secretName" .root }}
-    defaultMode: 0440
-    items:
-      - { key: ca.crt, path: ca.crt }
-      - { key: {{ $certificate }}.crt, path: tls.crt }
-      - { key: {{ $certificate }}.key, path: tls.key }
+  {{- include "tribune.certificateFiles" (dict "root" .root "certificate" $certificate) | nindent 2 }}
 {{- end }}
 
 {{- define "tribune.componentPorts" -}}
@@ -58,10 +31,7 @@ health-runner:
 catalog-api:
   admin: 8505
   others:
-    - { name: http, containerPort: 8500 }
-    - { name: https, containerPort: 8501 }
-    - { name: grpc, containerPort: 8502 }
-    - { name: grpc-tls, containerPort: 8503 }
+    {{- include "tribune.apiContainerPorts" (dict "root" . "hasTls" true) | trim | nindent 4 }}
 dns-gateway:
   admin: 8601
   others: [{ name: dns, containerPort: 8600, protocol: UDP }, { name: dns-tcp, containerPort: 8600 }]
@@ -96,7 +66,7 @@ The container of a `kind` of component. Its command works in the agent's image a
 */}}
 {{- define "tribune.component" -}}
 {{- $values := index .root.Values.components .kind | default dict }}
-{{- $ports := index (include "tribune.componentPorts" . | fromYaml) .kind -}}
+{{- $ports := index (include "tribune.componentPorts" .root | fromYaml) .kind -}}
 name: {{ .kind }}
 {{ include "tribune.container" (dict "root" .root "role" .role "image" $values.image) }}
 command:

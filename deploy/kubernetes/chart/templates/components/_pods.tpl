@@ -85,7 +85,11 @@ spec:
       annotations:
         checksum/config: {{ toJson .config | sha256sum }}
         prometheus.io/scrape: {{ not $isReplaced | quote }}
-        prometheus.io/port: {{ ternary "8601" "8500" (eq .kind "dns-gateway") | quote }}
+        {{- if eq .kind "dns-gateway" }}
+        prometheus.io/port: "8601"
+        {{- else }}
+        {{- include "tribune.scrapedPort" .root | nindent 8 }}
+        {{- end }}
     spec:
       {{- include "tribune.pod" . | nindent 6 }}
       affinity:

@@ -12,7 +12,9 @@ spec:
   selector:
     {{- include "tribune.frontEndLabels" $pods | nindent 4 }}
   ports:
+    {{- if not (include "tribune.isSecure" .) }}
     - { name: http, port: 8500 }
+    {{- end }}
     - { name: https, port: 8501 }
 ---
 {{ include "tribune.frontEnd" $pods }}

@@ -55,9 +55,9 @@ describe("the control plane of HashiCorp's chart with the servers of our own one
     withValues(block, 'server.replicas=1', 'server.config.connect.enabled=true');
 
   test('works without TLS and ACLs', async () => {
-    await kubernetes.operate(withMesh(readme('Try it')));
+    await kubernetes.operate(withMesh(readme('The manual mode')));
     const application = await Application.start(kubernetes);
-    await release.follow(guide('External servers'));
+    await release.follow(guide('External servers', 2));
     await addMesh();
     await application.expectUndisturbed();
   });
@@ -65,8 +65,8 @@ describe("the control plane of HashiCorp's chart with the servers of our own one
   test('works with both', async () => {
     await installSecurely(kubernetes, withMesh);
     const application = await Application.start(kubernetes, await createApplicationToken(kubernetes));
-    await kubernetes.operate(guide('External servers', 1));
-    await release.install(guide('External servers', 2));
+    await kubernetes.operate(guide('External servers'));
+    await release.install(guide('External servers', 1));
     await addMesh();
     await application.expectUndisturbed();
   });

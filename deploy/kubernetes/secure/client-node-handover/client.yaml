@@ -147,9 +147,11 @@ data:
     const { createSocket } = require('node:dgram');
     const { once } = require('node:events');
     const { createServer, request } = require('node:http');
+    const { createServer: createHttpsServer } = require('node:https');
     const { connect, createServer: createTcpServer, isIPv6 } = require('node:net');
     const { pipeline } = require('node:stream/promises');
     const { setTimeout: sleep } = require('node:timers/promises');
+    const { connect: connectTls } = require('node:tls');
   
     const RENEWAL = /^\/v1\/session\/renew\/[\w-]+(\?|$)/;
     const HOLD_MS = 10_000;
@@ -169,22 +171,24 @@ data:
       }
     }
   
-    async function pass(successor, incoming, response) {
+    async function pass(successor, tls, incoming, response) {
       const { method, url: path, headers } = incoming;
       const socket = await connection(successor);
       if (response.destroyed) return void socket.destroy();
       response.once('close', () => socket.destroy());
-      const outgoing = request({ method, path, headers: { ...headers, connection: 'close' }, createConnection: () => socket });
+      const createConnection = () => (tls ? connectTls({ socket, ca: tls.ca, servername: tls.servername }) : socket);
+      const outgoing = request({ method, path, headers: { ...headers, connection: 'close' }, createConnection });
       const [answer] = await once(incoming.pipe(outgoing.on('error', () => response.destroy())), 'response');
       await pipeline(answer, response.writeHead(answer.statusCode, answer.rawHeaders));
     }
   
-    /** Returns a server that relays to this `host` and `port`. */
-    exports.relayTo = (successor) => {
-      const server = createServer((incoming, response) => {
+    /** Returns a server that relays to this `host` and `port`. For HTTPS, `tls` has its `cert` and `key`, and the successor's `ca` and `servername`. */
+    exports.relayTo = (successor, tls) => {
+      const server = tls ? createHttpsServer({ cert: tls.cert, key: tls.key }) : createServer();
+      server.on('request', (incoming, response) => {
         // Kubernetes would delete a pod that is not ready, and then continue the rollout even if its successor never gets ready.
         if (incoming.url === '/healthz') response.end('ok\n');
-        else if (incoming.method === 'GET' || RENEWAL.test(incoming.url)) pass(successor, incoming, response).catch(() => response.destroy());
+        else if (incoming.method === 'GET' || RENEWAL.test(incoming.url)) pass(successor, tls, incoming, response).catch(() => response.destroy());
         else response.writeHead(429, { connection: 'close', 'retry-after': 1 }).end('The agent is restarting. Try again.');
       });
       server.maxConnections = CONNECTIONS_MAX;
@@ -249,7 +253,7 @@ data:
     const { NodeHandover } = require('./node-handover.js');
     const { relayDns, relayTo } = require('./relay.js');
   
-    const { POD_NAMESPACE, DAEMON_SET, NODE_NAME, TRIBUNE_ADMIN_SOCKET } = process.env;
+    const { POD_NAMESPACE, DAEMON_SET, NODE_NAME, RELAY_CERTIFICATES, TRIBUNE_ADMIN_SOCKET } = process.env;
     const DATA = '/tribune/data';
     const CONFIG = '/tribune/config';
     const OWN_SETTINGS = fs.readFileSync(`${CONFIG}/agent.json`);
@@ -257,7 +261,7 @@ data:
     /** The startup probe creates this file when the agent has reached a server, and passes while it exists. */
     const CONNECTED = `${DATA}/has-connected`;
     const PORT = 8309;
-    const HTTP_PORT = 8500;
+    const HTTP_PORT = RELAY_CERTIFICATES ? 8501 : 8500;
     const DNS_PORT = 8600;
     /** Within this time, kube-proxy takes a deleted pod out of the Services. */
     const DRAIN_MS = 5_000;
@@ -336,9 +340,14 @@ data:
       }
     }
   
+    function relayTls() {
+      const [ca, cert, key] = ['ca.crt', 'tls.crt', 'tls.key'].map((name) => fs.readFileSync(`${RELAY_CERTIFICATES}/${name}`));
+      return { ca, cert, key, servername: DAEMON_SET };
+    }
+  
     /** Relays until this pod ends. If the successor fails or is rolled back, the agent runs here again. */
     async function standBy(host) {
-      const relay = relayTo({ host, port: HTTP_PORT }).on('error', logFailure).listen(HTTP_PORT);
+      const relay = relayTo({ host, port: HTTP_PORT }, RELAY_CERTIFICATES && relayTls()).on('error', logFailure).listen(HTTP_PORT);
       const dns = new AbortController();
       for (const listener of relayDns(DNS_PORT, { host, port: DNS_PORT }, dns.signal)) listener.on('error', logFailure);
       for (let misses = 0; misses < PROBES_MAX; await sleep(1000)) misses = (await onNode.isKeptBy(host)) ? 0 : misses + 1;
@@ -436,13 +445,36 @@ metadata:
 data:
   agent.json: |
     {
+      "acl": {
+        "default_policy": "deny",
+        "enable_token_persistence": true,
+        "enabled": true
+      },
+      "addresses": {
+        "grpc": "127.0.0.1",
+        "http": "127.0.0.1"
+      },
+      "auto_reload_config": true,
       "client_addr": "0.0.0.0",
       "datacenter": "dc1",
       "ports": {
-        "grpc": 8502
+        "grpc": 8502,
+        "grpc_tls": 8503,
+        "https": 8501
       },
       "retry_interval": "5s",
-      "server": false
+      "server": false,
+      "tls": {
+        "defaults": {
+          "ca_file": "/tribune/tls/ca.crt",
+          "cert_file": "/tribune/tls/tls.crt",
+          "key_file": "/tribune/tls/tls.key",
+          "verify_outgoing": true
+        },
+        "internal_rpc": {
+          "verify_server_hostname": true
+        }
+      }
     }
 ---
 # A client pod and its successor find each other here. It never leads to another node.
@@ -478,8 +510,8 @@ spec:
     app.kubernetes.io/instance: tribune
     app.kubernetes.io/component: client
   ports:
-    - { name: http, port: 8500, targetPort: http }
-    - { name: grpc, port: 8502, targetPort: grpc }
+    - { name: https, port: 8501, targetPort: https }
+    - { name: grpc-tls, port: 8503, targetPort: grpc-tls }
 ---
 apiVersion: apps/v1
 kind: DaemonSet
@@ -505,9 +537,10 @@ spec:
         app.kubernetes.io/instance: tribune
         app.kubernetes.io/component: client
       annotations:
-        checksum/config: e07c141d08051458cf697114c8b27aa8ea9e680a1f962020a95da6e6f3d00c48
+        checksum/config: 544a7c4fa605e65b1dd162320e5920bc8dbc61e4fe66d68d5d7dfe80f8f26ac2
         prometheus.io/scrape: "true"
-        prometheus.io/port: "8500"
+        prometheus.io/port: "8501"
+        prometheus.io/scheme: https
     spec:
       serviceAccountName: default
       automountServiceAccountToken: false
@@ -546,6 +579,8 @@ spec:
                 fieldRef: { fieldPath: metadata.namespace }
             - name: DAEMON_SET
               value: tribune-client
+            - name: RELAY_CERTIFICATES
+              value: /tribune/tls
           image: tribune/agent:0.6.0
           imagePullPolicy: IfNotPresent
           securityContext:
@@ -555,7 +590,7 @@ spec:
               - ALL
             readOnlyRootFilesystem: true
           livenessProbe:
-            httpGet: { path: /healthz, port: http }
+            httpGet: { path: /healthz, port: https, scheme: HTTPS }
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
@@ -566,6 +601,9 @@ spec:
               mountPath: /tribune/data
             - name: tmp
               mountPath: /tmp
+            - name: tls
+              mountPath: /tribune/tls
+              readOnly: true
             - { name: handover, mountPath: /tribune/handover, readOnly: true }
           # The agent must reach a server once. After that it stays in the Services without one, and serves its stored answers.
           startupProbe:
@@ -576,7 +614,7 @@ spec:
                 - -ec
                 - |
                   test -e /tribune/data/has-connected && exit
-                  exec 3<> "/dev/tcp/$POD_IP/8500"
+                  exec 3<> "/dev/tcp/127.0.0.1/8500"
                   printf 'GET /readyz HTTP/1.0\r\n\r\n' >&3
                   tail -n 1 <&3 | { read -r state; echo "$state"; test "$state" = ready; }
                   touch /tribune/data/has-connected
@@ -584,13 +622,13 @@ spec:
             timeoutSeconds: 10
             failureThreshold: 600
           readinessProbe:
-            httpGet: { path: /healthz, port: http }
+            httpGet: { path: /healthz, port: https, scheme: HTTPS }
             periodSeconds: 1
             timeoutSeconds: 3
             failureThreshold: 10
           ports:
-            - { name: http, containerPort: 8500 }
-            - { name: grpc, containerPort: 8502 }
+            - { name: https, containerPort: 8501 }
+            - { name: grpc-tls, containerPort: 8503 }
             - { name: dns, containerPort: 8600, protocol: UDP }
             - { name: dns-tcp, containerPort: 8600 }
             - { name: gossip, containerPort: 8301 }
@@ -608,8 +646,21 @@ spec:
             sources:
               - configMap:
                   name: tribune-client
+              - secret:
+                  name: tribune-secrets
+                  items:
+                    - { key: gossip.json, path: gossip.json }
+                    - { key: tokens.json, path: tokens.json }
         - name: tmp
           emptyDir: {}
+        - name: tls
+          secret:
+            secretName: tribune-secrets
+            defaultMode: 0440
+            items:
+              - { key: ca.crt, path: ca.crt }
+              - { key: client.crt, path: tls.crt }
+              - { key: client.key, path: tls.key }
         - name: data
           emptyDir: {}
         - name: handover

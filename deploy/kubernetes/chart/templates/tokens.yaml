@@ -12,7 +12,7 @@ containers:
       - |
         {{- .Files.Get "files/create-tokens.js" | nindent 8 }}
     env:
-      - { name: API, value: "https://{{ .Release.Name }}-catalog-api:8501" }
+      - { name: API, value: "https://{{ .Release.Name }}-{{ if (.Values.components).enabled }}catalog-api{{ else }}server{{ end }}:8501" }
       - { name: NODE_EXTRA_CA_CERTS, value: /tribune/secrets/ca.crt }
     volumeMounts:
       - { name: secrets, mountPath: /tribune/secrets, readOnly: true }
@@ -26,7 +26,7 @@ volumes:
         {{- include "tribune.secretFiles" (dict "root" . "keys" (list "ca.crt" "tokens.json" "management.token")) | nindent 8 }}
 {{- end }}
 
-{{- if and (.Values.components).enabled (int .Values.server.replicas) }}
+{{- if and (include "tribune.hasSecrets" .) (int .Values.server.replicas) }}
 {{- $pod := include "tribune.tokensPod" . }}
 # This is not a hook, because Helm would first wait for the pods that need the tokens.
 apiVersion: batch/v1
