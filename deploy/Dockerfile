@@ -34,7 +34,7 @@ RUN if [ -n "${TOOLS}" ]; then apt-get update && apt-get install --yes --no-inst
 # container can run with any user id, as on OpenShift.
 RUN groupadd --non-unique --gid 1000 consul \
  && useradd --non-unique --uid 1000 --gid 1000 --no-create-home consul \
- && install -d -o 1000 -g 1000 /tribune /tribune/config /consul /consul/config \
+ && install -d -o 1000 -g 1000 /tribune /tribune/config /tribune/secrets /tribune/invitations /consul /consul/config \
  && install -d -o 1000 -g 1000 -m 1777 /tribune/data /consul/data \
  && ln -s /usr/lib/tribune/tribune.js /usr/bin/tribune \
  && ln -s tribune /usr/bin/consul

@@ -1,13 +1,14 @@
 import { eventually, type HttpClient } from '@tribune/testkit';
 import { ComposeProject } from '../../src/containers/compose-project';
 import { Container } from '../../src/containers/container';
+import { SECURE_CLUSTER, startSecureCluster } from '../../src/containers/secure-cluster';
 
-describe('deploy/compose/cluster.yaml', () => {
-  const project = new ComposeProject(['deploy/compose/cluster.yaml']);
+describe('deploy/compose/secure-cluster.yaml', () => {
+  const project = new ComposeProject(SECURE_CLUSTER);
   let http: HttpClient;
 
   beforeAll(async () => {
-    await project.up();
+    await startSecureCluster(project);
     http = await (await project.container('client')).http();
   });
   afterAll(async () => {
@@ -24,32 +25,13 @@ describe('deploy/compose/cluster.yaml', () => {
   });
 
   it('finds the web service while it answers its check', async () => {
-    const resolver = await (await project.container('client')).resolver();
+    const client = await project.container('client');
+    await client.exec('tribune', 'services', 'register', '/services/web.hcl');
+    const resolver = await client.resolver();
     const addresses = () => resolver.resolve4('web.service.consul').catch(({ code }) => code as string);
     await eventually('an address', async () => Array.isArray(await addresses()));
     await project.compose('stop', '--timeout', '1', 'web');
     await eventually('no address', async () => (await addresses()) === 'ENOTFOUND');
-  });
-
-  it.each([
-    ['leaves', true, 'left'],
-    ['stays', false, 'failed'],
-  ])('an agent %s on SIGTERM when leave_on_terminate is %s', async (name, leaves, status) => {
-    const environment = { CONSUL_LOCAL_CONFIG: JSON.stringify({ leave_on_terminate: leaves }) };
-    const options = ['--network', project.network, '--hostname', name];
-    const agent = await Container.run('tribune/agent', {
-      command: ['agent', '-retry-join=server-1'],
-      environment,
-      options,
-    });
-    const server = await project.container('server-2');
-    const isListed = async (as: string): Promise<boolean> =>
-      (await server.exec('tribune', 'members', `-status=${as}`)).includes(name);
-    await eventually(`${name} is a member`, () => isListed('alive'));
-    await agent.signal('SIGTERM');
-    expect(await agent.ended()).toBe(0);
-    await eventually(`${name}: ${status}`, () => isListed(status));
-    await agent.remove();
   });
 
   it('saves a snapshot and restores it', async () => {
@@ -69,10 +51,10 @@ describe('deploy/compose/cluster.yaml', () => {
 describe('a compose file for Consul', () => {
   const path = 'packages/acceptance/test/containers/consul.yaml';
   const project = new ComposeProject([path], { images: { 'hashicorp/consul:1.22': 'tribune/agent' } });
+  beforeAll(() => project.up());
   afterAll(() => project.down());
 
   it('works after the name of the image has been changed', async () => {
-    await project.up();
     expect(await (await project.container('setup')).ended()).toBe(0);
     const server = await project.container('consul-1');
     expect(await server.exec('consul', 'kv', 'get', 'greeting')).toBe('hello');
@@ -81,6 +63,38 @@ describe('a compose file for Consul', () => {
     await eventually('the service of the client', async () =>
       (await client.exec('consul', 'catalog', 'services')).includes('web'),
     );
+  });
+
+  it.each([
+    ['leaves', true, 'left'],
+    ['stays', false, 'failed'],
+  ])('an agent %s on SIGTERM when leave_on_terminate is %s', async (name, leaves, status) => {
+    const environment = { CONSUL_LOCAL_CONFIG: JSON.stringify({ leave_on_terminate: leaves }) };
+    const options = ['--network', project.network, '--hostname', name];
+    const agent = await Container.run('tribune/agent', {
+      command: ['agent', '-datacenter=east', '-retry-join=consul-1'],
+      environment,
+      options,
+    });
+    const server = await project.container('consul-2');
+    const isListed = async (as: string): Promise<boolean> =>
+      (await server.exec('tribune', 'members', `-status=${as}`)).includes(name);
+    await eventually(`${name} is a member`, () => isListed('alive'));
+    await agent.signal('SIGTERM');
+    expect(await agent.ended()).toBe(0);
+    await eventually(`${name}: ${status}`, () => isListed(status));
+    await agent.remove();
+  });
+});
+
+describe("the previous release's cluster.yaml", () => {
+  const project = new ComposeProject([`${process.env.TRIBUNE_RELEASED_COMPONENTS}/deploy/compose/cluster.yaml`]);
+  afterAll(() => project.down());
+
+  it('works with these images, and keeps its mode', async () => {
+    await project.up('--wait');
+    const client = await project.container('client');
+    expect(await client.exec('tribune', 'kv', 'put', 'color', 'blue')).toContain('Success');
   });
 });
 

@@ -3,7 +3,7 @@ import { once } from 'node:events';
 import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { delimiter, join } from 'node:path';
-import { eventually, freePort, ROOT } from '@tribune/testkit';
+import { eventually, ROOT } from '@tribune/testkit';
 import { ENGINE } from '../../src/containers/engine';
 import { ManualBlocks } from '../../src/manual-blocks';
 
@@ -72,33 +72,46 @@ describe('the commands of the guides, with the ports that they name', () => {
       await prints('dig @127.0.0.1 -p 8600 consul.service.consul +short', /^127\.0\.0\.1$/m);
     }));
 
-  it('start a cluster, and end with TLS, ACLs, an audit log, a backup and a scrape', async () => {
-    const servesDnsAndUi = async (): Promise<void> => {
+  it('start a secure cluster, use it from outside, and replace the volumes of its servers', async () => {
+    const file = 'export COMPOSE_FILE=deploy/compose/secure-cluster.yaml\n';
+    const inServer = (command: string): string => `${file}docker compose exec -T server-2 ${command}`;
+    const isWhole = async (): Promise<void> => {
+      await prints(inServer('tribune operator autopilot state'), /^Healthy: +true\nFailure Tolerance: +1/);
       await prints('dig @127.0.0.1 -p 8600 web.service.consul +short', /^[\d.]+$/m);
-      await prints(`curl -sf ${API}/ui/`, /name="settings"/);
     };
-    const curl = 'curl -sf --cacert deploy/compose/certificates/consul-agent-ca.pem';
-    const web = `${curl} 'https://localhost:8501/v1/health/service/web?passing'`;
-    await during(blocks.claim('containers', 'cluster.yaml up'), servesDnsAndUi);
-    await during(blocks.claim('containers', 'tls ca create'), () => prints(web, /"Node": ?"client"/));
+    expect(await run(blocks.claim('containers', 'tribune members'))).toMatch(/( alive .*\n.*){4}/);
+    await run(file + blocks.claim('containers', 'services register'));
+    await isWhole();
+    expect(await run(file + blocks.claim('containers', 'curl --cacert'))).toMatch(/"Node": ?"client"/);
+    expect(await run('curl -s --cacert ca.pem https://localhost:8511/ui/')).toContain('name="settings"');
+    expect(await run('curl -s --cacert ca.pem -X PUT https://localhost:8521/v1/kv/a')).toContain('Permission denied');
+    expect(await run(inServer('tribune info'))).toMatch(/encrypted = true/);
+    for (const address of ['server-1:8500', 'server-1:8502', 'client:8500', 'client:8502'])
+      await expect(run(inServer(`curl -sS ${address}`))).rejects.toThrow('Failed to connect');
+    expect(await run(`${file}docker compose logs`)).not.toMatch(/tribune1_(server|client)/);
 
-    const steps = ['tribune keygen', 'acl bootstrap', 'snapshot save', 'promtool'];
-    await run(steps.map((text) => blocks.claim('containers', text)).join(''));
-    await servesDnsAndUi();
-    const manager = `cd deploy/compose/secrets
-      export CONSUL_HTTP_ADDR=https://localhost:8501 CONSUL_CACERT=ca.pem CONSUL_HTTP_TOKEN_FILE=management.token`;
-    await prints(`${manager}\ntribune operator raft list-peers`, /( true .*\n.*){3}/);
-    await prints(`${manager}\ntribune members`, /( alive .*\n.*){4}/);
-    expect(await run(`${manager}\ntribune info`)).toMatch(/encrypted = true/);
-    expect(await run(`curl -s -X PUT ${API}/v1/kv/color`)).toContain('Permission denied');
-    await prints('docker compose -f deploy/compose/cluster.yaml exec client cat data/audit.json', /\/v1\/kv\/color/);
+    await run(`${file}docker compose down; docker compose up --detach --wait`);
+    await isWhole();
 
-    const prometheus = `127.0.0.1:${await freePort()}`;
-    await during(`${manager}\nprometheus --config.file=scrape.yaml --web.listen-address=${prometheus}`, () =>
-      prints(`promtool query instant http://${prometheus} 'sum(up)'`, /=> 3 /),
-    );
-    expect(await run(`${manager}\ntribune snapshot restore backup.snap`)).toContain('Restored');
+    const replacement = blocks.claim('containers', 'invite create');
+    for (const [lost, other] of [
+      ['server-3', 'server-1'],
+      ['server-1', 'server-3'],
+    ]) {
+      await run(`${file}docker compose rm --force --stop ${lost}; docker volume rm \${COMPOSE_PROJECT_NAME}_${lost}`);
+      await prints(inServer('tribune members'), new RegExp(`${lost} .* (failed|left) `));
+      await run(file + replacement.replace(/server-[13]/g, (name) => (name === 'server-3' ? lost : other)));
+      await isWhole();
+    }
   });
+
+  it('add TLS to the components of one server', () =>
+    during(blocks.claim('containers', 'tls ca create'), () =>
+      prints(
+        'curl -sf --cacert deploy/compose/certificates/consul-agent-ca.pem https://localhost:8501/v1/status/leader',
+        /8300/,
+      ),
+    ));
 
   it('start three servers as components, scale them, and swap a DNS gateway', async () => {
     const file = 'export COMPOSE_FILE=deploy/compose/components.yaml\n';
@@ -155,5 +168,5 @@ it("the README's three uses work when they are pasted into one shell", async () 
 it('the Compose files are separate projects, so that none inherits the network of another', async () => {
   const name = (file: string): Promise<string> =>
     run(`unset COMPOSE_PROJECT_NAME; docker compose -f deploy/compose/${file}.yaml config | grep '^name:'`);
-  expect(new Set(await Promise.all(['cluster', 'components', 'pieces', 'mesh'].map(name))).size).toBe(4);
+  expect(new Set(await Promise.all(['secure-cluster', 'components', 'pieces', 'mesh'].map(name))).size).toBe(4);
 });

@@ -1,5 +1,6 @@
 import { eventually } from '@tribune/testkit';
 import { ComposeProject } from '../../src/containers/compose-project';
+import { SECURE_CLUSTER, startSecureCluster } from '../../src/containers/secure-cluster';
 import { StaleReader } from '../../src/workload/stale-reader';
 import { SteadyWriter } from '../../src/workload/steady-writer';
 
@@ -17,11 +18,11 @@ interface Peer {
 
 /** As a rolling update on Kubernetes: each server returns with its name and its volume, but with another address. */
 describe('three servers that are recreated one after another', () => {
-  const project = new ComposeProject(['deploy/compose/cluster.yaml']);
+  const project = new ComposeProject(SECURE_CLUSTER);
   afterAll(() => project.down());
 
   it('keep identity and vote, lose no write, and keep answering stale reads', async () => {
-    await project.up();
+    await startSecureCluster(project);
     const client = await project.container('client');
     const http = await client.http();
     const peers = async (): Promise<readonly Peer[]> =>

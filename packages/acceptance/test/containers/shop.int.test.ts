@@ -1,10 +1,11 @@
 import { execFileSync } from 'node:child_process';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { eventually, HttpClient, ROOT } from '@tribune/testkit';
+import { eventually, ROOT } from '@tribune/testkit';
 import { ComposeProject } from '../../src/containers/compose-project';
 import { Container } from '../../src/containers/container';
 import { engine } from '../../src/containers/engine';
+import { httpsRequest } from '../../src/containers/https-request';
 
 const SHOP = 'deploy/examples/shop';
 const SERVERS = ['server-1', 'server-2', 'server-3'];
@@ -24,11 +25,13 @@ describe('the example shop', () => {
     (await project.compose('ps', '--all', '--quiet', service)).split('\n').map((id) => new Container(id));
 
   async function ask(method: string, path: string, body?: string): Promise<string> {
-    const http = new HttpClient(8500, undefined, await (await project.container('server-2')).address());
-    await http.serves();
-    const { text } = await http.send(method, path, body);
-    http.close();
-    return text;
+    const server = await project.container('server-2');
+    const [ca, token] = await Promise.all(
+      ['agent/ca.pem', '../secrets/management.token'].map((file) => server.exec('cat', file)),
+    );
+    const target = { port: await server.port('8501'), ca: ca!, token };
+    await eventually('a leader', async () => (await httpsRequest(target, 'GET', '/readyz')).startsWith('ready'));
+    return httpsRequest(target, method, path, body);
   }
 
   /** What a customer sees: whichever container of the shop answers. */
