@@ -131,7 +131,7 @@ async function recover(cluster: Cluster, choose: () => Promise<SimAgent>): Promi
   await remove(operator, lost, step(1));
   if (lost.isServer) {
     await addReplacement(operator, step(2));
-    await rotateAgentCa(operator, step(3));
+    await rotateAgentCa(operator, step('   - With a CA of your own'));
     match(await operator.follow(step(4)), /builtin\/dns/);
     await replaceToken(operator, operator.token, (secret) => (operator.token = secret));
     await resetBootstrap(operator);
