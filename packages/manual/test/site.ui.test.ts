@@ -78,7 +78,7 @@ test.each(['architecture.html#cluster-level', 'decisions.html', 'requests.html#o
 
 test('a page shows the files of deploy/ that it links to', async () => {
   await page.goto(`${site}/get-started/cluster.html`);
-  const file = readFileSync(join(__dirname, '../../../deploy/server/agent.hcl'), 'utf8');
+  const file = readFileSync(join(__dirname, '../../../deploy/services/web.hcl'), 'utf8');
   expect(await page.locator('pre').allTextContents()).toContain(file.trimEnd());
 });
 

@@ -144,5 +144,5 @@ test('the frame names the product and its version, and the agent serves the manu
   const manual = await page.getByRole('banner').getByRole('link', { name: 'Manual' }).getAttribute('href');
   await page.goto(shop.url + manual);
   await page.getByRole('link', { name: 'Start a cluster' }).click();
-  await page.locator('pre', { hasText: 'bootstrap_expect = 3' }).waitFor();
+  await page.locator('pre', { hasText: 'team = "storefront"' }).waitFor();
 });
