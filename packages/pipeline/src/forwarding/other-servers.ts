@@ -20,20 +20,25 @@ export class OtherServers {
   ) {}
 
   /** The JSON that each of them answers for this caller; undefined in the place of those that do not answer. */
-  async ask(path: string, caller: Requester): Promise<readonly unknown[]> {
+  async ask(path: string, caller: Requester, limitMs = LIMIT_MS): Promise<readonly unknown[]> {
     const { servers } = await this.state.raftConfiguration();
     const others = servers.filter(({ id }) => id !== this.options.nodeId);
-    return Promise.all(others.map((server) => this.askOne(server, path, caller).catch(() => undefined)));
+    return Promise.all(others.map((server) => this.askOne(server, path, caller, limitMs).catch(() => undefined)));
   }
 
-  private async askOne({ address }: RaftServerInfo, path: string, { token, origin }: Requester): Promise<unknown> {
+  private async askOne(
+    { address }: RaftServerInfo,
+    path: string,
+    { token, origin }: Requester,
+    limitMs: number,
+  ): Promise<unknown> {
     const { security, clock, random, logger } = this;
-    const limits = { holdMs: LIMIT_MS, acceptMs: LIMIT_MS };
+    const limits = { holdMs: limitMs, acceptMs: limitMs };
     const tunnel = connectTunnel({ security, clock, random, logger, ...limits, servers: () => [address] });
     const agent = new TunnelAgent(tunnel);
     try {
       const headers = { ...senderHeaders(origin), ...(token !== '' && { 'X-Consul-Token': token }) };
-      const signal = withTimeLimit(new AbortController().signal, LIMIT_MS);
+      const signal = withTimeLimit(new AbortController().signal, limitMs);
       const { status, body } = await askForWhole(agent, { method: 'GET', path, headers, signal }, ANSWER_BYTES_MAX);
       return status === 200 && body ? JSON.parse(body.toString()) : undefined;
     } finally {

@@ -16,6 +16,9 @@ type Certificates = AnswerOf<HttpApi['GET /v1/operator/certificates']>;
 type Report = AnswerOf<HttpApi['GET /v1/operator/status']>;
 type Values = MetricReading['values'];
 
+/** A missing report makes `tribune status` fail, so a server that is only busy gets more time than usual. */
+const REPORT_MS = 6_000;
+
 /** What `tribune status` needs beyond Raft. It comes from the metrics that the alerts use, which cover all processes of a node. */
 @Controller()
 export class ClusterStatusController {
@@ -38,7 +41,7 @@ export class ClusterStatusController {
     const own = { ID: this.options.nodeId, ...(await this.ownCertificates()) };
     if (query.has('local')) return json({ Servers: [own] } satisfies Report);
     const [asked, versions, ofState] = await Promise.all([
-      this.others.ask('/v1/operator/status?local', caller),
+      this.others.ask('/v1/operator/status?local', caller, REPORT_MS),
       this.versions().catch(() => undefined),
       this.ofState(),
     ]);
