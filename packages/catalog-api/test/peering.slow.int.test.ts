@@ -56,6 +56,15 @@ afterEach(async () => {
   await east.stop();
 });
 
+test.each(['peerings', 'peering/east'])('a query of %s that waits learns of a newly imported service', async (path) => {
+  const index = (await west.ask(`GET /v1/${path}`)).headers['x-consul-index'];
+  const waiting = west.ask(`GET /v1/${path}?index=${index}&wait=20s`);
+  const Services = ['web', 'secret'].map((Name) => ({ Name, Consumers: [{ Peer: 'west' }] }));
+  await east.ask('PUT /v1/config', { Kind: 'exported-services', Name: 'default', Services });
+  expect(Number((await waiting).headers['x-consul-index'])).toBeGreaterThan(Number(index));
+  await eventually('the new name', async () => textOf(await west.ask(`GET /v1/${path}`)).includes('secret'));
+});
+
 test('both clusters know each other', async () => {
   expect(jsonOf<Peering[]>(await west.ask('GET /v1/peerings'))).toMatchObject([{ Name: 'east' }]);
   expect(jsonOf<Peering>(await east.ask('GET /v1/peering/west'))).toMatchObject({ Name: 'west' });

@@ -5,7 +5,7 @@ import { namedExports, peeringNamed, peeringOf, shownPeering, PeerStreams, type 
 import { establishRequest, peeringRecord, tokenRequest, type Type } from '@tribune/http-api';
 import { chain } from '@tribune/pipeline';
 import { badRequest, notFound, serverError } from '@tribune/platform/http-error';
-import { partitionOfName, PEERING } from '@tribune/model';
+import { partitionOfName, PEER_EXPORTS, PEERING } from '@tribune/model';
 import {
   entries,
   frozenTables,
@@ -29,7 +29,10 @@ import { ServiceSummary, summaryJson } from '../ui/service-summary';
 import { exportsTo, exportWatches, wildcardServices } from './peer-exports';
 import { PeeringService } from './peering.service';
 
-const TOPICS = [{ kind: 'entries', of: PEERING }] as const;
+const TOPICS = [
+  { kind: 'entries', of: PEERING },
+  { kind: 'entries', of: PEER_EXPORTS },
+] as const;
 const EXPORT_TOPICS = [...TOPICS, ...ENTRY_TOPICS, { kind: 'catalog' }] as const;
 const NO_STREAM: PeerStatus = { isFailing: true, imported: [], heardMs: 0 };
 const PARTITIONS = 'Partitions are a Consul Enterprise feature';
@@ -48,7 +51,7 @@ export class PeeringController {
   list(call: Call): Answering | Promise<Answering> {
     const filter = RowFilter.of(call.query.get('filter'), peeringRecord, call.hasTenants);
     return this.serve(call, (tables) => {
-      const { index, watch: own, value } = entries(tables, PEERING);
+      const { index, watch: own, value } = peeringsIn(tables);
       const { partition } = call.tenant;
       const watch = [...own, ...exportWatches(tables, partition)];
       const services = wildcardServices(tables, partition);
@@ -80,7 +83,7 @@ export class PeeringController {
       (tables) => {
         const row = tables.entries.named(PEERING, call.qualifyNode(name));
         if (!row) throw notFound(`Peering not found for ${JSON.stringify(name)}`);
-        const { index, watch } = entries(tables, PEERING);
+        const { index, watch } = peeringsIn(tables);
         const value = this.toJson(tables, row, wildcardServices(tables, call.tenant.partition), call.hasTenants);
         return {
           index,
@@ -185,6 +188,12 @@ export class PeeringController {
     this.requireEnabled();
     return decodeBytes(call, await call.body(this.options.limits.bodyBytesMax), type, true, 'Body decoding failed: ');
   }
+}
+
+/** A peering also shows the services that its peer exports. */
+function peeringsIn(tables: ReadTables): ReturnType<typeof entries> {
+  const [own, offered] = [entries(tables, PEERING), entries(tables, PEER_EXPORTS)];
+  return { ...own, index: Math.max(own.index, offered.index), watch: [...own.watch, ...offered.watch] };
 }
 
 function storedName(call: Call, peer: string, partition: string): StoredName {
