@@ -1,12 +1,23 @@
-// `npm test` runs the quick tier, and `npm run test:full` both. A file's path says to which one it belongs.
+// `npm test` runs the quick tier, `npm run test:full` also the full one, and a long suite the exhaustive one. A file's path says to which it belongs.
 
-/** @typedef {'quick' | 'full'} Tier */
+/** @typedef {'quick' | 'full' | 'exhaustive'} Tier */
 
-/** @type {readonly Tier[]} */
+/**
+ * The tiers of `npm run test:full`.
+ *
+ * @type {readonly Tier[]}
+ */
 export const TIERS = ['quick', 'full'];
 
 /** The tests in these places start clusters of whole agents. */
 const SLOW_PLACES = [/^acceptance\/.*\.int\.test\.ts$/, /^simulator\/src\/agents\//];
+
+/** These sweeps and searches take minutes of a core each, so with them CI would not end within an hour. */
+const EXHAUSTIVE = [
+  /^acceptance\/test\/matrix\/(changes|large-values|limits|paths)\.int\./,
+  /^simulator\/src\/agents\/(.*simulate-\w+|drills\/drills|former-faults|round\/round|scenarios\/components)\.test\./,
+  /^simulator\/src\/(admission-faults|snapshot-faults|faults\/planted-bugs)\./,
+];
 
 const hasMark = (path, mark) => path.includes(`.${mark}.`);
 
@@ -25,6 +36,7 @@ export const runsLast = (path) => hasMark(path, 'last');
  * @returns {Tier}
  */
 export function tierOf(path) {
+  if (EXHAUSTIVE.some((place) => place.test(path))) return 'exhaustive';
   const isInSlowPlace = SLOW_PLACES.some((place) => place.test(path));
   return hasMark(path, 'slow') || needsBrowser(path) || (isInSlowPlace && !hasMark(path, 'smoke')) ? 'full' : 'quick';
 }

@@ -1,6 +1,7 @@
 #!/usr/bin/env node
 // `npm test`: builds, then runs the quick tier of each package that has changed, or that uses one; the results of the others are
-// kept. With `--full` it runs both tiers. It prints the slowest test files, and in its last line the total. `--filter=@tribune/cli`
+// kept. With `--full` it also runs the full tier, and with `--exhaustive` only that tier.
+// It prints the slowest test files, and in its last line the total. `--filter=@tribune/cli`
 // tests one package, and `--force` ignores the kept results. turbo only selects the tasks and computes their hashes, since it
 // cannot divide a package into jobs. `--upgrade` also tests the upgrade from the newest release.
 import { basename } from 'node:path';
@@ -40,17 +41,21 @@ function hasPassed(task) {
 function printFullTier(tasks) {
   const count = tasks.flatMap((task) => filesOf({ ...task, tier: 'full' })).length;
   if (count === 0) return;
-  console.log(`This was the quick tier. \`npm run test:full\` adds ${count} test ${count === 1 ? 'file' : 'files'}. For all packages, it takes about 45 minutes, and covers
-clusters under faults, all generated tests, the simulator's scenarios, all of Consul's recorded responses, the manual's commands, and the web UI.`);
+  console.log(`This was the quick tier. \`npm run test:full\` adds ${count} test ${count === 1 ? 'file' : 'files'}. For all packages, it takes about 40 minutes, and covers
+clusters under faults, the simulator's scenarios, all of Consul's recorded responses, the manual's commands, and the web UI.`);
 }
 
 install('all');
 const isFull = process.argv.includes('--full');
+const isExhaustive = process.argv.includes('--exhaustive');
+const tiers = isExhaustive ? ['exhaustive'] : isFull ? TIERS : ['quick'];
 // pnpm passes `--` on, and turbo would ignore the options after it.
-const options = process.argv.slice(2).filter((option) => !['--', '--full', '--upgrade'].includes(option));
+const options = process.argv
+  .slice(2)
+  .filter((option) => !['--', '--full', '--exhaustive', '--upgrade'].includes(option));
 const selected = findTasks(['test', 'test:cluster'], options);
 const tasks = selected
-  .flatMap((task) => (isFull ? TIERS : ['quick']).map((tier) => ({ ...task, tier })))
+  .flatMap((task) => tiers.map((tier) => ({ ...task, tier })))
   .filter((task) => filesOf(task).length > 0);
 const changed = options.includes('--force') ? tasks : tasks.filter((task) => !hasPassed(task));
 const keptNote = changed.length < tasks.length ? '; the others have passed and are unchanged' : '';
@@ -64,6 +69,6 @@ printSlowest(tasks);
 const total = totalOf([...tasks.map(summaryOf), ...upgrades]);
 for (const need of new Set(total.needs)) console.log(`Skipped: tests that need ${need}.`);
 if (IS_WINDOWS) console.log('These were the unit tests. The others need the signals, sockets and shell of POSIX.');
-else if (!isFull) printFullTier(selected);
+else if (!isFull && !isExhaustive) printFullTier(selected);
 console.log(formatCounts(total));
 process.exit(total.failed > 0 ? 1 : 0);

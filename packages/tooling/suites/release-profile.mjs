@@ -1,4 +1,4 @@
-// These samples of the long suites must pass before a release. Together they may take two hours on two cores.
+// These samples of the long suites must pass before a release. Together they may take three hours on two cores.
 import { isInstalled, requirement } from './requirements.mjs';
 import { SUITES } from './suites.mjs';
 
@@ -38,6 +38,7 @@ function simulations(firstSeed) {
 
 /** @type {Readonly<Record<string, Sample>>} */
 const PROCESSES = {
+  exhaustive: sample('exhaustive', [], REQUESTS, CONSENSUS, AGENT, DISCOVERY, 'simulator', tests('matrix')),
   memory: sample('memory', [], REQUESTS, 'replica', tests('memory')),
   'matrix-apart': sample('matrix-apart', ['--testPathIgnorePatterns', 'matrix/(?!paths)'], REQUESTS, tests('matrix')),
   clients: {

@@ -76,7 +76,7 @@ export async function runJob({ task, name, paths }, env) {
   if (task.name === 'test:cluster') options.push(...CLUSTER);
   // The files are named by path, so no word of a path is a pattern.
   const files = ['--testMatch', '**/*.test.ts', '--runTestsByPath', ...paths];
-  const nodeFlags = basename(task.directory) === 'simulator' && task.tier === 'full' ? SIMULATOR_FLAGS : [];
+  const nodeFlags = basename(task.directory) === 'simulator' && task.tier !== 'quick' ? SIMULATOR_FLAGS : [];
   const status = await runJest(nodeFlags, ['--projects', task.directory, ...options, ...files], log, env);
   const full = existsSync(report) ? JSON.parse(readFileSync(report, 'utf8')) : undefined;
   // A file that cannot be loaded counts as a failure, and so does a process that has crashed.
