@@ -38,10 +38,10 @@ const OWN_RULES = ['agent', 'event', 'key', 'node', 'query', 'service', 'session
 
 /**
  * Succeeds without doing anything: questions, empty transactions, the end of a session, lease or peering that does not exist, and
- * the registration of a node that must not be updated.
+ * the registration of a node that must not be updated. A report of denials stores nothing, and says no more than the denied requests would.
  */
 const HARMLESS =
-  /^OPTIONS|acl\/(authorize|compare)|\/txn|session\/destroy|lease\/release|peering\/terminate|catalog\/register/;
+  /^OPTIONS|acl\/(authorize|compare|denials)|\/txn|session\/destroy|lease\/release|peering\/terminate|catalog\/register/;
 
 /** What the state consists of; it must be the same in the end. */
 const STATE = [
