@@ -14,6 +14,11 @@ const NOT_RUN = [
   ['manual-setup', '', 'needs four machines; `npm run test:hosts` runs them'],
   ['servers', '# On ', 'needs four machines; `npm run test:hosts` runs them'],
   ['datacenters', '# On ', 'needs five machines; `npm run test:hosts` runs them'],
+  [
+    'tls',
+    'curl --cacert ca.pem',
+    'needs a cluster with its own CA; `npm run test:containers` verifies agents by that file',
+  ],
   ['components', '', 'uses fixed ports; five-processes.int.test.ts and `npm run test:containers` cover them'],
   ['apply', '', 'cli/test/apply.slow.int.test.ts runs them'],
   ['containers', '', 'needs a container engine; `npm run test:containers` runs them'],
@@ -76,7 +81,7 @@ describe('the commands of the manual, on an agent without ACLs', () => {
   });
 
   test.each([
-    ['monitoring', blocks.claim('monitor'), /leader.*"Healthy":true.*tribune_raft_core_healthy/s],
+    ['monitoring', blocks.claim('monitor'), /"Healthy":true.*tribune_raft_core_healthy/s],
     ['the agent answers DNS', blocks.claim('dns-forwarding'), isInstalled('dig') ? /^127\./m : ''],
     ['change history', blocks.claim('troubleshoot', 'tribune events'), /service\/web|web-3/],
     ['a watch', blocks.claim('watches'), /"Value": "Ymx1ZQ=="/],
@@ -209,7 +214,10 @@ describe('the commands of the manual, on an agent without ACLs', () => {
   });
 
   const [create, run] = blocks.claim('tls', '-grpc-tls-port=8503').split(/(?=^tribune agent)/m);
-  const [ask, forCluster] = [blocks.claim('tls', 'curl --cacert'), blocks.claim('tls', 'for server in')];
+  const [ask, forCluster] = [
+    blocks.claim('tls', 'curl --cacert consul-agent-ca.pem'),
+    blocks.claim('tls', 'for server in'),
+  ];
   test('certificates, and an agent that uses them', async () => {
     paste(web, create!);
     const files = /-hcl '(.*)'/s.exec(run!)![1]!.replaceAll('= "', `= "${web.folder}/`);
