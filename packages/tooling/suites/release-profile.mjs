@@ -38,7 +38,7 @@ function simulations(firstSeed) {
 
 /** @type {Readonly<Record<string, Sample>>} */
 const PROCESSES = {
-  exhaustive: sample('exhaustive', [], REQUESTS, CONSENSUS, AGENT, DISCOVERY, 'simulator', tests('matrix')),
+  exhaustive: sample('exhaustive', [], ['.', '../proto', '../docs/guides']),
   memory: sample('memory', [], REQUESTS, 'replica', tests('memory')),
   'matrix-apart': sample('matrix-apart', ['--testPathIgnorePatterns', 'matrix/(?!paths)'], REQUESTS, tests('matrix')),
   clients: {

@@ -64,7 +64,7 @@ const mallinfo = requirement(
 
 /** @type {Readonly<Record<string, Suite>>} */
 export const SUITES = {
-  exhaustive: { command: script('test', '--exhaustive'), needs: [] },
+  exhaustive: { command: script('test', '--exhaustive', '--force'), needs: [] },
   docs: { command: script('test:docs'), needs: [browser('chromium')] },
   'ui-firefox': { command: script('test:ui'), env: { TRIBUNE_UI_BROWSER: 'firefox' }, needs: [browser('firefox')] },
   sim: simulation(100),

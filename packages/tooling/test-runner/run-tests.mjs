@@ -32,7 +32,10 @@ function finish(task, summaries) {
   const summary = { ...totalOf(summaries), hash: task.hash };
   mkdirSync(dirname(summaryFile(task)), { recursive: true });
   writeFileSync(summaryFile(task), `${JSON.stringify(summary)}\n`);
-  const parts = [...(task.name === 'test' ? [] : ['clusters']), ...(task.tier === 'full' ? ['full tier'] : [])];
+  const parts = [
+    ...(task.name === 'test' ? [] : ['clusters']),
+    ...(task.tier && task.tier !== 'quick' ? [`${task.tier} tier`] : []),
+  ];
   return `${basename(task.directory)}${parts.length > 0 ? ` (${parts.join(', ')})` : ''}: ${formatCounts(summary)}`;
 }
 
