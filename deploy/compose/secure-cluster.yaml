@@ -11,25 +11,31 @@ x-agent: &agent
   tmpfs: [/tmp, /consul/data]
   working_dir: /tribune/data
   restart: unless-stopped
-  # At the first start, server-1 founds the cluster, and the others join with its invitations.
+  # At the first start, server-1 founds the cluster and invites the others.
   entrypoint:
     - init.sh
     - sh
     - -ec
     - |
-      unset TRIBUNE_HTTP_TOKEN_FILE
       places='-config-dir=config -data-dir=agent'
-      if [ "$$(hostname)" = server-1 ] && [ ! -e ../secrets/server-3.invitation ]; then
-        grep -qs ^tribune1_ report ||
-          tribune cluster init $$places -token-sink-file=../secrets/management.token > report
-        grep ^tribune1_client report > ../invitations/client.invitation
-        grep ^tribune1_server report | sed -n 1p > ../secrets/server-2.invitation
-        grep ^tribune1_server report | sed -n 2p > ../secrets/server-3.invitation
-      elif [ ! -e config/cluster.hcl ]; then
-        invitation=$${INVITATION:-/tribune/secrets/$$(hostname).invitation}
-        until [ -s "$$invitation" ]; do echo "Waiting for $$invitation" && sleep 2; done
-        tribune cluster join $$places "@$$invitation"
+      invitation=$${INVITATION:-/tribune/secrets/$$(hostname).invitation}
+      is_first() { [ "$$(hostname)" = server-1 ]; }
+      # An invitation has the servers' addresses, which change. So those who have not joined get a new one.
+      invite() {
+        for attempt in $$(seq 60); do tokens=$$(tribune acl token list 2> /dev/null) && break; sleep 2; done
+        echo "$$tokens" | grep -q "Invited .* $$1$$" || tribune cluster invite create $$3 > $$2/$$1.invitation
+      }
+      if is_first && [ ! -e config/cluster.hcl ] && [ ! -e ../secrets/server-2.invitation ]; then
+        tribune cluster init $$places -token-sink-file=../secrets/management.token > /dev/null
       fi
+      until [ -e config/cluster.hcl ]; do
+        [ -s "$$invitation" ] || echo "Waiting for $$invitation"
+        [ -s "$$invitation" ] && tribune cluster join $$places "@$$invitation" || sleep 2
+      done
+      if is_first; then
+        ( { invite server-2 ../secrets -server; invite server-3 ../secrets -server; invite client ../invitations; } & )
+      fi
+      unset TRIBUNE_HTTP_TOKEN_FILE
       exec docker-entrypoint.sh tribune agent $$places \
         -retry-join=server-1 -retry-join=server-2 -retry-join=server-3 "$$@"
     - sh

@@ -9,10 +9,12 @@
 {{- $chosen := toString (.Values.mode | default "") }}
 {{- if not (has $chosen (list "" "secure" "manual")) }}{{ fail (printf "mode is %s, but must be secure or manual" $chosen) }}{{ end }}
 {{- $found := include "tribune.foundMode" . }}
-{{- $mode := $chosen | default (ternary "secure" $found (eq $found "new")) }}
+{{- $mode := $chosen | default (get (dict "new" "secure" "secure" "secure" "manual" "manual") $found) }}
 {{- if not $mode }}
   {{- fail "Set the value mode, because the chart cannot see whether this installation is new.\n  mode=secure  gives a new one TLS, ACLs and a gossip key.\n  mode=manual  leaves those to your values. It keeps an installation of chart 0.6.0 or earlier as it is." }}
-{{- else if not (has $found (list "" "new" $mode)) }}
+{{- else if and (eq $found "unmarked") (eq $mode "secure") }}
+  {{- fail "The servers' volumes exist already, and are not from a secure installation. Set mode=manual to continue with their data. If they are empty, or restored from a secure installation, give their claims the annotation tribune/mode=secure." }}
+{{- else if not (has $found (list "" "new" "unmarked" $mode)) }}
   {{- fail (printf "This installation has mode=%s, which cannot change, because its agents and applications would no longer reach each other. Keep it, or install a second release and move to it, as the chart's README shows under \"Move to another release\"." $found) }}
 {{- else if and (eq $mode "secure") .Values.tls.enabled }}
   {{- fail "mode=secure, the default of a new installation, includes TLS. Leave tls.enabled unset, and name a Secret with your own certificates in the value secret. Or set mode=manual." }}
@@ -20,7 +22,7 @@
 {{- $mode }}
 {{- end }}
 
-{{/* The mode of the servers or of the volumes that they have left, `new` if there are none, or nothing if the cluster does not tell. */}}
+{{/* The mode of the servers or of the volumes that they have left, `unmarked` for volumes without one, `new`, or nothing if the chart cannot look. */}}
 {{- define "tribune.foundMode" -}}
 {{- $namespace := .Release.Namespace }}
 {{- $name := print .Release.Name "-server" }}
@@ -28,7 +30,7 @@
   {{- first .spec.volumeClaimTemplates | dig "metadata" "annotations" "tribune/mode" "manual" }}
 {{- else }}
   {{- with include "tribune.leftVolume" . | fromYaml }}
-    {{- dig "metadata" "annotations" "tribune/mode" "" . }}
+    {{- dig "metadata" "annotations" "tribune/mode" "unmarked" . }}
   {{- else }}
     {{- if and .Release.IsInstall (lookup "apps/v1" "StatefulSet" $namespace "") }}new{{ end }}
   {{- end }}

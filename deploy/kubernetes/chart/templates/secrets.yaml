@@ -3,8 +3,14 @@
 {{- $name := include "tribune.secretName" . }}
 {{- $isSecure := include "tribune.isSecure" . }}
 {{- $present := lookup "v1" "Secret" .Release.Namespace $name }}
-{{- if and $present $isSecure (ne (dig "metadata" "annotations" "tribune/mode" "" $present) "secure") }}
-  {{- fail (printf "The Secret %s is left from an installation with mode=manual. Set that mode to continue it. To start anew, delete that Secret and the servers' volumes." $name) }}
+{{- $domain := include "tribune.certificateDomain" . }}
+{{- if and $present $isSecure }}
+  {{- $certified := dig "metadata" "annotations" "tribune/domain" "" $present }}
+  {{- if not $certified }}
+    {{- fail (printf "The Secret %s is left from an installation with mode=manual. Set that mode to continue it. To start anew, delete that Secret and the servers' volumes." $name) }}
+  {{- else if ne $certified $domain }}
+    {{- fail (printf "The Secret %s has certificates for %s, but the datacenter and the domain are now %s. Keep the former ones. To start anew, delete that Secret and the servers' volumes." $name $certified $domain) }}
+  {{- end }}
 {{- end }}
 {{- $data := $present.data }}
 {{- if not $data }}
@@ -12,7 +18,6 @@
     {{- fail (printf "The volume %s exists, but the Secret %s does not, and new secrets would not match its data. Restore that Secret, or install a release with another name." .metadata.name $name) }}
   {{- end }}
   {{- $days := 3650 }}
-  {{- $domain := include "tribune.certificateDomain" . }}
   {{- $servers := include "tribune.serviceHosts" (dict "root" . "services" (list "" "-server" "-catalog-api" "-replicas")) | fromYamlArray }}
   {{- $servers = concat (list (print "server." $domain) "localhost") $servers }}
   {{- $clients := include "tribune.serviceHosts" (dict "root" . "services" (list "-client")) | fromYamlArray }}
@@ -48,7 +53,7 @@ metadata:
     # The servers' volumes outlast the release, too.
     helm.sh/resource-policy: keep
     {{- if $isSecure }}
-    tribune/mode: secure
+    tribune/domain: {{ $domain }}
     {{- end }}
 # A tool that only renders the chart generates new secrets each time, which must never replace these.
 immutable: true

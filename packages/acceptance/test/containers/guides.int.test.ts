@@ -79,6 +79,10 @@ describe('the commands of the guides, with the ports that they name', () => {
       await prints(inServer('tribune operator autopilot state'), /^Healthy: +true\nFailure Tolerance: +1/);
       await prints('dig @127.0.0.1 -p 8600 web.service.consul +short', /^[\d.]+$/m);
     };
+    // The first start is interrupted, and server-1 returns with another address.
+    await run(`${file}docker compose up --detach --wait server-1`);
+    await prints(`${file}docker compose exec -T server-1 cat ../invitations/client.invitation`, /^tribune1_/);
+    await run(`${file}docker compose stop; docker compose up --detach server-2`);
     expect(await run(blocks.claim('containers', 'tribune members'))).toMatch(/( alive .*\n.*){4}/);
     await run(file + blocks.claim('containers', 'services register'));
     await isWhole();
@@ -103,6 +107,14 @@ describe('the commands of the guides, with the ports that they name', () => {
       await run(file + replacement.replace(/server-[13]/g, (name) => (name === 'server-3' ? lost : other)));
       await isWhole();
     }
+
+    await run(`${file}docker compose rm --force --stop web client; docker volume rm \${COMPOSE_PROJECT_NAME}_client
+      ${inServer('tribune force-leave -prune client')}
+      token=$(docker compose exec -T server-2 tribune acl token list | grep -B 3 'Invited client agent client' | awk '/^AccessorID/ { print $2 }')
+      ${inServer('tribune acl token delete -accessor-id $token')}
+      docker compose restart server-1; docker compose up --detach --wait`);
+    await prints(inServer('tribune members'), /^client .* alive /m);
+    await expect(run(inServer('tribune kv get -token=anonymous a'))).rejects.toThrow('Permission denied');
   });
 
   it('add TLS to the components of one server', () =>

@@ -47,6 +47,7 @@ describe.each(LAYOUTS)('with the components %s', (layout, values) => {
     await apply();
     await uninstall(release);
     await expect(apply(',mode=manual')).rejects.toThrow('has mode=secure');
+    await expect(apply(',datacenter=east')).rejects.toThrow('certificates for dc1.consul');
     await apply();
     await expectSecure(release);
     expect(await secrets()).toBe(first);
@@ -71,7 +72,8 @@ describe.each(LAYOUTS)('with the components %s', (layout, values) => {
     await uninstall(release);
     const install = `helm install ${release} ${CHART} --set ${values}`;
     await expect(kubernetes.run(install)).rejects.toThrow('Set the value mode');
-    await expect(kubernetes.run(`${install},mode=secure`)).rejects.toThrow(/Restore that Secret|is left from/);
+    for (const secret of ['', 'own'])
+      await expect(kubernetes.run(`${install},mode=secure,secret=${secret}`)).rejects.toThrow('Set mode=manual');
     await kubernetes.run(`${install},mode=manual`);
   });
 
