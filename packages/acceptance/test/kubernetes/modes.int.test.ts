@@ -2,7 +2,7 @@
 import { Kubernetes } from '../../src/lab/kubernetes/cluster';
 
 const CHART = 'deploy/kubernetes/chart';
-const [RELEASED] = Object.values(JSON.parse(process.env['TRIBUNE_KUBERNETES']!));
+const [RELEASED] = Object.values<string>(JSON.parse(process.env['TRIBUNE_KUBERNETES']!));
 const LAYOUTS = [
   ['combined', 'client.enabled=true,dns.gateways=1'],
   ['apart', 'client.enabled=true,components.enabled=true,components.catalog-api.replicas=1'],

@@ -63,7 +63,8 @@ async function continueAfterUpgrade(token: string): Promise<Application> {
 test('the previous release is upgraded, and rolled back with its lock', async () => {
   const { server, token } = await install('server.replicas=3');
   const before = await Application.start(kubernetes, token);
-  await kubernetes.operate(NEW_IMAGE);
+  // A rollback needs the cluster level of the previous release.
+  await kubernetes.operate(`${NEW_IMAGE},server.config.max_cluster_level=8`);
   await before.expectUndisturbed();
   const application = await continueAfterUpgrade(token);
   await kubernetes.operate(ROLLBACK);
