@@ -92,7 +92,7 @@ describe("the previous release's cluster.yaml", () => {
   afterAll(() => project.down());
 
   it('works with these images, and keeps its mode', async () => {
-    await project.up('--wait');
+    await project.up('--wait', 'server-1', 'server-2', 'server-3', 'client');
     const client = await project.container('client');
     expect(await client.exec('tribune', 'kv', 'put', 'color', 'blue')).toContain('Success');
   });
