@@ -121,7 +121,7 @@ tls:
   projected:
     sources:
       - configMap:
-          name: {{ .name }}
+          name: {{ include "tribune.configMapName" . }}
       {{- if include "tribune.hasSecrets" .root }}
       {{- include "tribune.secretFiles" . | nindent 6 }}
       {{- end }}

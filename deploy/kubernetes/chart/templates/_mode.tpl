@@ -46,6 +46,20 @@
 {{- toYaml $claim }}
 {{- end }}
 
+{{/* Each mode has its own ConfigMaps, so that running pods never get the settings of the other mode. */}}
+{{- define "tribune.configMapName" -}}
+{{ .name }}{{ if include "tribune.isSecure" .root }}-secure{{ end }}
+{{- end }}
+
+{{/* The labels by which a workload selects the pods of a `component`. Kubernetes lets nobody change them, so it refuses the other mode. */}}
+{{- define "tribune.workloadLabels" -}}
+{{ include "tribune.selector" .root }}
+app.kubernetes.io/component: {{ .component }}
+{{- if include "tribune.isSecure" .root }}
+tribune/mode: secure
+{{- end }}
+{{- end }}
+
 {{/* In the mode `secure`, other pods reach the API only with TLS. Commands in an agent's own pod need none. */}}
 {{- define "tribune.secureListeners" -}}
 addresses: { http: 127.0.0.1, grpc: 127.0.0.1 }

@@ -26,7 +26,7 @@ containers:
       - { name: TRIBUNE_ADMIN_ADDRESS, value: "0.0.0.0:8601" }
       - { name: TRIBUNE_DOMAIN, value: {{ quote $domain }} }
       - { name: TRIBUNE_DATACENTER, value: {{ quote $config.datacenter }} }
-      - { name: TRIBUNE_TLS_SERVER_NAME, value: "server.{{ $config.datacenter }}.{{ $domain }}" }
+      - { name: TRIBUNE_TLS_SERVER_NAME, value: "server.{{ include "tribune.certificateDomain" . }}" }
       {{- range $files }}
       - { name: TRIBUNE_{{ first . }}_FILE, value: /tribune/secrets/{{ last . }} }
       {{- end }}

@@ -60,7 +60,8 @@
 {{- $servers := include "tribune.runningServers" .root | fromYaml }}
 {{- $clients := include "tribune.runningClients" .root | fromYaml }}
 {{- if and (dig "status" "readyReplicas" 0 $servers) (or $clients (gt (int (dig "spec" "replicas" 0 $servers)) 1)) }}
-  {{- $file := lookup "v1" "ConfigMap" $release.Namespace $servers.metadata.name | dig "data" "agent.json" (toJson .config) }}
+  {{- $name := include "tribune.configMapName" (dict "root" .root "name" $servers.metadata.name) }}
+  {{- $file := lookup "v1" "ConfigMap" $release.Namespace $name | dig "data" "agent.json" (toJson .config) }}
   {{- $from := int (include "tribune.tlsStageOf" (fromJson $file)) }}
   {{- $to := int (include "tribune.tlsStageOf" .config) }}
   {{- $steps := list }}

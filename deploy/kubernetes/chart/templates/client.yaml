@@ -42,7 +42,7 @@ spec:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: {{ $name }}
+  name: {{ include "tribune.configMapName" (dict "root" . "name" $name) }}
   labels:
     {{- include "tribune.selector" . | nindent 4 }}
 data:
@@ -79,13 +79,11 @@ spec:
   {{- end }}
   selector:
     matchLabels:
-      {{- include "tribune.selector" . | nindent 6 }}
-      app.kubernetes.io/component: client
+      {{- include "tribune.workloadLabels" (dict "root" . "component" "client") | nindent 6 }}
   template:
     metadata:
       labels:
-        {{- include "tribune.selector" . | nindent 8 }}
-        app.kubernetes.io/component: client
+        {{- include "tribune.workloadLabels" (dict "root" . "component" "client") | nindent 8 }}
       annotations:
         checksum/config: {{ toJson $config | sha256sum }}
         prometheus.io/scrape: "true"

@@ -12,7 +12,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: {{ $name }}
+  name: {{ include "tribune.configMapName" (dict "root" . "name" $name) }}
   labels:
     {{- include "tribune.selector" . | nindent 4 }}
 data:
@@ -29,13 +29,11 @@ spec:
   replicas: {{ .Values.dns.gateways }}
   selector:
     matchLabels:
-      {{- include "tribune.selector" . | nindent 6 }}
-      app.kubernetes.io/component: dns-gateway
+      {{- include "tribune.workloadLabels" (dict "root" . "component" "dns-gateway") | nindent 6 }}
   template:
     metadata:
       labels:
-        {{- include "tribune.selector" . | nindent 8 }}
-        app.kubernetes.io/component: dns-gateway
+        {{- include "tribune.workloadLabels" (dict "root" . "component" "dns-gateway") | nindent 8 }}
       annotations:
         checksum/config: {{ toJson $config | sha256sum }}
         prometheus.io/scrape: {{ empty (.Values.dns.replacement).image | quote }}

@@ -8,7 +8,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: {{ $name }}
+  name: {{ include "tribune.configMapName" (dict "root" . "name" $name) }}
   labels:
     {{- include "tribune.selector" . | nindent 4 }}
 data:
@@ -81,13 +81,11 @@ spec:
   {{- end }}
   selector:
     matchLabels:
-      {{- include "tribune.selector" . | nindent 6 }}
-      app.kubernetes.io/component: server
+      {{- include "tribune.workloadLabels" (dict "root" . "component" "server") | nindent 6 }}
   template:
     metadata:
       labels:
-        {{- include "tribune.selector" . | nindent 8 }}
-        app.kubernetes.io/component: server
+        {{- include "tribune.workloadLabels" (dict "root" . "component" "server") | nindent 8 }}
       annotations:
         checksum/config: {{ toJson $config | sha256sum }}
         {{- if not $isApart }}

@@ -16,7 +16,7 @@ spec:
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: tribune-server
+  name: tribune-server-secure
   labels:
     app.kubernetes.io/name: tribune
     app.kubernetes.io/instance: tribune
@@ -116,12 +116,14 @@ spec:
       app.kubernetes.io/name: tribune
       app.kubernetes.io/instance: tribune
       app.kubernetes.io/component: server
+      tribune/mode: secure
   template:
     metadata:
       labels:
         app.kubernetes.io/name: tribune
         app.kubernetes.io/instance: tribune
         app.kubernetes.io/component: server
+        tribune/mode: secure
       annotations:
         checksum/config: 50023c50d17cf94f8257de6e103afb117c83d5cb1bf9f8de6b960954174117f4
         prometheus.io/scrape: "true"
@@ -242,7 +244,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: tribune-server
+                  name: tribune-server-secure
               - secret:
                   name: tribune-secrets
                   items:

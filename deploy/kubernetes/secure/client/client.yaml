@@ -1,7 +1,7 @@
 apiVersion: v1
 kind: ConfigMap
 metadata:
-  name: tribune-client
+  name: tribune-client-secure
   labels:
     app.kubernetes.io/name: tribune
     app.kubernetes.io/instance: tribune
@@ -71,12 +71,14 @@ spec:
       app.kubernetes.io/name: tribune
       app.kubernetes.io/instance: tribune
       app.kubernetes.io/component: client
+      tribune/mode: secure
   template:
     metadata:
       labels:
         app.kubernetes.io/name: tribune
         app.kubernetes.io/instance: tribune
         app.kubernetes.io/component: client
+        tribune/mode: secure
       annotations:
         checksum/config: 544a7c4fa605e65b1dd162320e5920bc8dbc61e4fe66d68d5d7dfe80f8f26ac2
         prometheus.io/scrape: "true"
@@ -176,7 +178,7 @@ spec:
           projected:
             sources:
               - configMap:
-                  name: tribune-client
+                  name: tribune-client-secure
               - secret:
                   name: tribune-secrets
                   items:

@@ -22,7 +22,9 @@ const specsOf = async (release) =>
 async function expectSecure(release) {
   expect(await objects(release, 'services,statefulsets,daemonsets,deployments')).not.toMatch(/[pP]ort": "?850[02]/);
   for (const role of ['server', 'client']) {
-    const file = await kubernetes.run(`kubectl get configmap ${release}-${role} -o 'jsonpath={.data.agent\\.json}'`);
+    const file = await kubernetes.run(
+      `kubectl get configmap ${release}-${role}-secure -o 'jsonpath={.data.agent\\.json}'`,
+    );
     expect(JSON.parse(file)).toMatchObject({
       addresses: { http: '127.0.0.1', grpc: '127.0.0.1' },
       acl: { enabled: true, default_policy: 'deny' },
@@ -86,6 +88,27 @@ describe.each(LAYOUTS)('with the components %s', (layout, values) => {
       `${render},mode=secure,secret=own > first; ${render},mode=secure,secret=own | diff first -; kubectl create -f first`,
     );
     await expectSecure(release);
+  });
+
+  test.each([
+    ['the previous release', `${RELEASED}/${CHART}`, 'manual', 'secure'],
+    ['a secure installation', CHART, 'secure', 'manual'],
+  ])('applying the other mode changes no pod and no settings of %s', async (_, chart, own, other) => {
+    const release = `kept-${own}-${layout}`;
+    const apply = (path, mode) =>
+      kubernetes.run(
+        `helm template ${release} ${path} --no-hooks --set ${values},mode=${mode},secret=own,components.secret=own | kubectl apply -f -`,
+      );
+    const settings = async () =>
+      JSON.parse(await objects(release, 'statefulsets,daemonsets,deployments,configmaps')).items.map(
+        ({ metadata, spec, data }) => [metadata.name, spec ?? data['agent.json']],
+      );
+    await apply(chart, own);
+    const before = await settings();
+    const refusal = await apply(CHART, other).catch(String);
+    expect(await settings()).toEqual(expect.arrayContaining(before));
+    expect(refusal).toContain('field is immutable');
+    await apply(CHART, own);
   });
 });
 

@@ -87,6 +87,15 @@ async function startForOverlays(): Promise<void> {
   kubernetes = await Kubernetes.start({ nodes: 3, images: [{ ...image, names }] });
 }
 
+/** Applies the overlay of the wrong mode. A server that restarts afterwards must return with its data. */
+async function expectToOutlastOverlay(mode: string, server: Shell): Promise<void> {
+  await server.run('tribune kv put color blue');
+  const apply = `kubectl apply -k deploy/kubernetes/${mode}/overlays/production`;
+  await expect(kubernetes.run(apply)).rejects.toThrow('field is immutable');
+  await kubernetes.operate(`kubectl -n tribune delete pod tribune-server-2; ${ROLLED_OUT}`);
+  await prints(server, 'tribune kv get -stale color; tribune operator autopilot state', /^blue\nHealthy: +true/);
+}
+
 test('a new installation with kustomize is secure', async () => {
   await startForOverlays();
   const secret = readme('Argo CD and other tools that only render the chart');
@@ -99,6 +108,11 @@ test('a new installation with kustomize is secure', async () => {
     ${secret.replaceAll('-n tribune', '-n default')}kubectl rollout status sts/tribune-server --timeout=5m`);
   await kubernetes.operate(`${readme('Kustomize')}${restartOf('daemonset/tribune-client')}`);
   await application.expectUndisturbed();
+  const server = await managementShell(kubernetes, 'tribune-server-2');
+  await expectToOutlastOverlay('manual', server);
+  await expect(server.run('CONSUL_HTTP_TOKEN= tribune kv get -stale color')).rejects.toThrow('Permission denied');
+  await kubernetes.operate(readme('Kustomize'));
+  await application.recovers();
 });
 
 test('the manual overlays of kustomize work, also on top of those of the previous release', async () => {
@@ -110,4 +124,7 @@ test('the manual overlays of kustomize work, also on top of those of the previou
   const application = await Application.start(kubernetes);
   await kubernetes.operate(restartOf('daemonset/tribune-client'));
   await application.expectUndisturbed();
+  await expectToOutlastOverlay('secure', kubernetes.shell('tribune', 'tribune-server-2'));
+  await kubernetes.operate('kubectl apply -k deploy/kubernetes/manual/overlays/production');
+  await application.recovers();
 });

@@ -8,7 +8,7 @@
   projected:
     sources:
       - configMap:
-          name: {{ .configMap }}
+          name: {{ include "tribune.configMapName" (dict "root" .root "name" .configMap) }}
       {{- include "tribune.secretFiles" (dict "root" .root "keys" $keys) | nindent 6 }}
       {{- if and .root.Values.configSecret (not $isGateway) }}
       - secret:

@@ -50,7 +50,10 @@ metadata:
 {{- $name := printf "%s-%s" .root.Release.Name .name -}}
 apiVersion: v1
 kind: ConfigMap
-{{ include "tribune.frontEndMetadata" . }}
+metadata:
+  name: {{ include "tribune.configMapName" (dict "root" .root "name" $name) }}
+  labels:
+    {{- include "tribune.selector" .root | nindent 4 }}
 data:
   agent.json: |
     {{- toPrettyJson .config | nindent 4 }}
@@ -77,11 +80,11 @@ spec:
   {{- end }}
   selector:
     matchLabels:
-      {{- include "tribune.frontEndLabels" . | nindent 6 }}
+      {{- include "tribune.workloadLabels" (dict "root" .root "component" .name) | nindent 6 }}
   template:
     metadata:
       labels:
-        {{- include "tribune.frontEndLabels" . | nindent 8 }}
+        {{- include "tribune.workloadLabels" (dict "root" .root "component" .name) | nindent 8 }}
       annotations:
         checksum/config: {{ toJson .config | sha256sum }}
         prometheus.io/scrape: {{ not $isReplaced | quote }}
