@@ -97,7 +97,9 @@ groups:
           runbook_url: docs/guides/monitor.md#tribunecertificatewrong
 
       - alert: TribuneCertificateExpires
-        expr: tribune_launcher_certificate_source_expiry_timestamp_seconds{source!="issued"} - time() < 14 * 86400
+        expr: >
+          tribune_launcher_certificate_source_expiry_timestamp_seconds{source!="issued"} - time() < 14 * 86400
+          or tribune_launcher_certificate_source_expiry_timestamp_seconds{source="cluster_ca"} - time() < 90 * 86400
         labels: { severity: warning }
         annotations:
           summary: "{{ $labels.subject }} in {{ $labels.source }} of {{ $labels.instance }} expires in {{ $value | humanizeDuration }}"

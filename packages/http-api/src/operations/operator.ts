@@ -334,6 +334,11 @@ const certificates = {
   Problems: described('As in the metric `tribune_launcher_certificate_problem`', list(string)),
 };
 
+const replicationProgress = described(
+  'Only the leader replicates from other datacenters',
+  list(object({ Source: string, Paused: boolean, LagSeconds: integer })),
+);
+
 const status = operations(COMMON, {
   'GET /v1/operator/certificates': {
     answeredBy: 'agent',
@@ -343,14 +348,20 @@ const status = operations(COMMON, {
   },
   'GET /v1/operator/status': {
     answeredBy: 'servers',
-    summary: "The servers' certificates, the agents' versions and the last snapshot. What cannot be read is absent",
+    summary: "The servers' certificates, the agents, replication and the last snapshot. What cannot be read is absent",
     needs: ['operator:read'],
-    query: ['dc', parameter('local', 'Only the certificates of the responding server', flag)],
+    query: ['dc', parameter('local', 'Only what the responding server reports about itself', flag)],
     answer: json(
       object(
-        { Servers: described('Those that have responded', list(object({ ID: string, ...certificates }))) },
+        {
+          Servers: described(
+            'Those that have responded',
+            list(object({ ID: string, ...certificates, Replication: replicationProgress })),
+          ),
+        },
         {
           Versions: described('The number of live agents with each version of Tribune', map(integer)),
+          FailedClients: described('The number of client agents that have failed without leaving', integer),
           MeshAuthorityExpiresAt: described('Null if the mesh has no CA', nullable(time)),
           LastSnapshotAt: described('Null if none was ever saved', nullable(time)),
           FailingSnapshotChecks: described('Critical checks of the service `consul-snapshot`', integer),

@@ -1,7 +1,7 @@
 import { Controller, Inject } from '@nestjs/common';
 import { toRead } from '@tribune/acl';
 import type { AnswerOf, HttpApi } from '@tribune/http-api';
-import { VERSION_TAG } from '@tribune/model';
+import { serverOf, VERSION_TAG } from '@tribune/model';
 import { OtherServers } from '@tribune/pipeline/forwarding';
 import type { MetricReading, Metrics } from '@tribune/platform';
 import type { MembershipApi } from '@tribune/protocol';
@@ -38,16 +38,17 @@ export class ClusterStatusController {
   @Serves('GET /v1/operator/status')
   async status({ query, caller }: Call): Promise<Reply> {
     await caller.require(toRead.operator());
-    const own = { ID: this.options.nodeId, ...(await this.ownCertificates()) };
+    const [certificates, Replication] = await Promise.all([this.ownCertificates(), this.replication()]);
+    const own = { ID: this.options.nodeId, ...certificates, Replication };
     if (query.has('local')) return json({ Servers: [own] } satisfies Report);
-    const [asked, versions, ofState] = await Promise.all([
+    const [asked, ofAgents, ofState] = await Promise.all([
       this.others.ask('/v1/operator/status?local', caller, REPORT_MS),
-      this.versions().catch(() => undefined),
+      this.ofAgents().catch(() => undefined),
       this.ofState(),
     ]);
     const others = (asked as readonly (Report | undefined)[]).flatMap((one) => one?.Servers ?? []);
     const Servers = [own, ...others].sort((a, b) => Number(a.ID > b.ID) - Number(a.ID < b.ID));
-    return json({ Servers, ...versions, ...ofState } satisfies Report);
+    return json({ Servers, ...ofAgents, ...ofState } satisfies Report);
   }
 
   private async ownCertificates(): Promise<Certificates> {
@@ -67,14 +68,30 @@ export class ClusterStatusController {
     };
   }
 
-  private async versions(): Promise<Pick<Report, 'Versions'>> {
-    const alive = (await this.membership.members('lan')).filter(({ status }) => status === 'alive');
+  private async replication(): Promise<Report['Servers'][number]['Replication']> {
+    const [lags = [], pauses = []] = await this.valuesOf([
+      'tribune_replication_lag_seconds',
+      'tribune_replication_paused',
+    ]);
+    return lags.map(({ labels: { source }, value }) => ({
+      Source: String(source),
+      Paused: pauses.some((one) => one.labels.source === source && one.value === 1),
+      LagSeconds: Math.round(value),
+    }));
+  }
+
+  private async ofAgents(): Promise<Pick<Report, 'Versions' | 'FailedClients'>> {
+    const members = await this.membership.members('lan');
+    const alive = members.filter(({ status }) => status === 'alive');
     const groups = Map.groupBy(alive.map(({ tags }) => tags[VERSION_TAG] ?? 'unknown').sort(), String);
-    return { Versions: Object.fromEntries([...groups].map(([version, { length }]) => [version, length])) };
+    return {
+      Versions: Object.fromEntries([...groups].map(([version, { length }]) => [version, length])),
+      FailedClients: members.filter((member) => member.status === 'failed' && !serverOf(member)).length,
+    };
   }
 
   /** The result is empty while the `raft-core` of this node is away. */
-  private async ofState(): Promise<Omit<Report, 'Servers' | 'Versions'>> {
+  private async ofState(): Promise<Omit<Report, 'Servers' | 'Versions' | 'FailedClients'>> {
     const [authority, saved, checks, missing] = await this.valuesOf([
       'tribune_raft_core_authority_expiry_timestamp_seconds',
       'tribune_raft_core_snapshot_saved_timestamp_seconds',

@@ -70,7 +70,7 @@ function serversIn({ autopilot, disks }: Readings): readonly Server[] | undefine
 
 /** Returns the servers that have told about their certificates, and the agent that was asked. */
 export function holdersIn({ cluster, agent }: Readings): readonly Holder[] {
-  const all = [...(cluster.value?.Servers ?? []), ...(agent?.value ? [agent.value] : [])];
+  const all: readonly Holder[] = [...(cluster.value?.Servers ?? []), ...(agent?.value ? [agent.value] : [])];
   return [...new Map(all.map((holder) => [holder.Node, holder])).values()];
 }
 

@@ -22,14 +22,19 @@ export interface Readings {
 const PATIENCE = { silenceMsMax: 20_000 };
 
 export async function readCluster(client: HttpClient): Promise<Readings> {
+  const readDisks = () => reading(client.ask('GET /v1/operator/raft/servers', {}, PATIENCE));
   const [leader, autopilot, disks, cluster, agent] = await Promise.all([
     reading(client.ask('GET /v1/status/leader', {}, PATIENCE)),
     reading(client.ask('GET /v1/operator/autopilot/state', { stale: true }, PATIENCE)),
-    reading(client.ask('GET /v1/operator/raft/servers', {}, PATIENCE)),
+    readDisks(),
     reading(client.ask('GET /v1/operator/status', {}, PATIENCE), 'the server that has responded'),
     client.datacenter === '' ? reading(client.ask('GET /v1/operator/certificates', {}, PATIENCE)) : undefined,
   ]);
-  return { leader, autopilot, disks, cluster, agent };
+  // The report of the cluster waits longer for a server than that of the disks. A server that only the former has was busy.
+  const wasBusy = disks.value?.some(
+    ({ ID, Answered }) => !Answered && cluster.value?.Servers.some((one) => one.ID === ID),
+  );
+  return { leader, autopilot, disks: wasBusy ? await readDisks() : disks, cluster, agent };
 }
 
 async function reading<T>(asked: Promise<T>, responder = 'the agent'): Promise<Reading<T>> {

@@ -7,7 +7,13 @@ const certificate = (Source: string, hours: number) => ({ Source, ExpiresAt: inH
 
 function healthy() {
   const names = ['a', 'b', 'c'];
-  const holder = (Node: string) => ({ ID: Node, Node, Certificates: [certificate('issued', 40)], Problems: [] });
+  const holder = (Node: string) => ({
+    ID: Node,
+    Node,
+    Certificates: [certificate('issued', 40)],
+    Problems: [],
+    Replication: [{ Source: 'dc1', Paused: false, LagSeconds: 300 }],
+  });
   const server = (ID: string) => ({ ID, Name: ID, Status: ID === 'a' ? 'leader' : 'voter', Healthy: true });
   const disk = (ID: string) => ({ ID, Answered: true, DiskFreeBytes: 4_096, DiskRequiredBytes: 1_024 });
   return {
@@ -53,14 +59,24 @@ test.each([
     (r) => (r.cluster.value.Servers[1].Certificates = [certificate('issued', -2)]),
   ],
   [
-    "The cluster's CA expires in 13 days.",
-    (r) => r.cluster.value.Servers.forEach(({ Certificates }) => Certificates.push(certificate('cluster_ca', 312))),
+    "The cluster's CA expires in 89 days.",
+    (r) => r.cluster.value.Servers.forEach(({ Certificates }) => Certificates.push(certificate('cluster_ca', 89 * 24))),
   ],
   ["The mesh's CA expires in 20 days.", (r) => (r.cluster.value.MeshAuthorityExpiresAt = inHours(480))],
   ['TLS is wrong at client: a server refuses its certificate.', (r) => r.agent.value.Problems.push('refused_by_peer')],
   ['No backup has been saved yet.', (r) => (r.cluster.value.LastSnapshotAt = null)],
   ['The last backup is 27 hours old.', (r) => (r.cluster.value.LastSnapshotAt = inHours(-27))],
   [expect.stringMatching(/^Scheduled snapshots fail/), (r) => (r.cluster.value.FailingSnapshotChecks = 1)],
+  [expect.stringMatching(/^A client agent has failed/), (r) => (r.cluster.value.FailedClients = 1)],
+  [expect.stringMatching(/^2 client agents have failed/), (r) => (r.cluster.value.FailedClients = 2)],
+  [
+    expect.stringMatching(/^Replication from dc1 is paused/),
+    (r) => (r.cluster.value.Servers[0].Replication[0].Paused = true),
+  ],
+  [
+    expect.stringMatching(/^Replication from dc1 is 10 minutes behind/),
+    (r) => (r.cluster.value.Servers[0].Replication[0].LagSeconds = 600),
+  ],
   [expect.stringMatching(/^A component is missing/), (r) => (r.cluster.value.MissingComponents = 1)],
 ])('a problem: %s', (problem, change) => {
   expect(verdictAfter(change)).toMatchObject({ Status: 'problem', Problems: [problem] });

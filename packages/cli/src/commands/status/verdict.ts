@@ -20,10 +20,11 @@ const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
 
 /** The margins are those of the shipped alerts. */
+const LAG_SECONDS_MAX = 300;
 const SOURCES: Readonly<Record<Certificate['Source'], { readonly title: string; readonly marginMs: number }>> = {
   cert_file: { title: 'the cert_file', marginMs: 14 * DAY_MS },
   ca_file: { title: 'the ca_file', marginMs: 14 * DAY_MS },
-  cluster_ca: { title: "the cluster's CA", marginMs: 14 * DAY_MS },
+  cluster_ca: { title: "the cluster's CA", marginMs: 90 * DAY_MS },
   issued: { title: 'the self-renewing certificate', marginMs: 12 * HOUR_MS },
   mesh: { title: "the mesh's CA", marginMs: 30 * DAY_MS },
 };
@@ -41,6 +42,8 @@ export function verdictOn(overview: Overview, readings: Readings, standards: Sta
     ...(overview.Servers ?? []).flatMap(serverProblems),
     ...voterProblems(overview.Servers ?? []),
     ...memberProblems(readings),
+    ...clientProblems(readings),
+    ...replicationProblems(readings),
     ...certificateProblems(readings, standards.nowMs),
     ...backupProblems(readings, standards),
   ]);
@@ -81,6 +84,22 @@ const memberProblems = ({ autopilot, cluster }: Readings): readonly string[] => 
   ...(autopilot.value?.ForeignServers ?? []).map(({ Name }) => `The server ${Name} belongs to another cluster.`),
   ...(cluster.value?.MissingComponents ? ['A component is missing: see "tribune operator components".'] : []),
 ];
+
+function clientProblems({ cluster }: Readings): readonly string[] {
+  const failed = cluster.value?.FailedClients;
+  if (!failed) return [];
+  const agents = failed === 1 ? 'A client agent has' : `${failed} client agents have`;
+  return [`${agents} failed: see "tribune members -status=failed".`];
+}
+
+const replicationProblems = ({ cluster }: Readings): readonly string[] =>
+  (cluster.value?.Servers ?? [])
+    .flatMap(({ Replication }) => Replication)
+    .filter(({ Paused, LagSeconds }) => Paused || LagSeconds > LAG_SECONDS_MAX)
+    .map(({ Source, Paused, LagSeconds }) => {
+      const state = Paused ? 'paused' : `${readableSpan(LagSeconds * 1000)} behind`;
+      return `Replication from ${Source} is ${state}: see /v1/internal/replication.`;
+    });
 
 function certificateProblems(readings: Readings, nowMs: number): readonly string[] {
   const isDue = ({ Source, ExpiresAt }: Certificate): boolean =>

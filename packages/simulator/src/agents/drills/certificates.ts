@@ -75,7 +75,7 @@ export const certificateExpiry: Drill = {
   },
 };
 
-const ALERT = /alert: (\w+)\s+expr: (\w+)\{source(!?)="(\w+)"\} - time\(\) < (\d+) \* (\d+)$/gm;
+const ALERT = /alert: (\w+)\s+expr: (?:>\s+)?(\w+)\{source(!?)="(\w+)"\} - time\(\) < (\d+) \* (\d+)$/gm;
 
 /** Evaluates the shipped alerts about an agent's certificates at this time. Returns those that fire, each with its source. */
 async function alertsAt(cluster: Cluster, agent: SimAgent, wallMs: number): Promise<string[]> {

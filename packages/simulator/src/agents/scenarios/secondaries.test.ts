@@ -215,6 +215,8 @@ test.each([
       const { Paused, LastErrorMessage } = await replicationIn(secondary);
       expect(Paused).toBe(true);
       expect(LastErrorMessage).toMatch(/acl-policy own.*service-intentions db.*replication resume dc1/);
+      const status = await secondary.command(secondary.servers[0], 'status');
+      expect(status).toEqual({ code: 2, printed: expect.stringContaining('Replication from dc1 is paused') });
       // The primary's tokens work meanwhile, and can be revoked.
       await createToken(primary, 'shared', WRITES, FIRST);
       expect(await statusOf(secondary, FIRST)).toBe(200);
