@@ -22,6 +22,8 @@ export interface InvitedAgent {
   readonly role: InvitedRole;
   readonly node: string;
   readonly datacenter: string;
+  /** The node ID of the member whose name a server takes over. */
+  readonly replaces?: string | undefined;
 }
 
 export interface Claim extends Introduction {
@@ -30,6 +32,8 @@ export interface Claim extends Introduction {
   readonly datacenter: string;
   /** Whether gossip has a member with that name, or a server of the new datacenter. One that has left is `gone`. */
   readonly presence: 'alive' | 'failed' | 'gone' | 'unknown';
+  /** The node ID of that member. */
+  readonly memberId?: string | undefined;
   readonly nowMs: number;
 }
 
@@ -48,6 +52,7 @@ const uuidOf = (...parts: readonly string[]): string =>
   hash('sha256', JSON.stringify(parts), 'hex').replace(/^(.{8})(.{4})(.{4})(.{4})(.{12}).*/, '$1-$2-$3-$4-$5');
 const agentAccessor = (datacenter: string, node: string): string => uuidOf('agent', datacenter, node);
 const replicationAccessor = (datacenter: string): string => uuidOf('replication', datacenter);
+const inPlaceOf = (nodeId: string): string => `, in the place of ${nodeId}`;
 const stored = (entry: ObjectEntry): EntryCommand => ({ type: 'entry-set', ...entry });
 const deleted = ({ kind, name }: EntryRow): EntryCommand => ({ type: 'entry-delete', kind, name });
 
@@ -59,12 +64,12 @@ export const nodeNameProblem = (node: string): string | undefined =>
 /** Returns the writes that give an agent the token for its node, in the place of any former one. */
 export function agentTokenWrites(
   tables: ReadTables,
-  { role, node, datacenter }: InvitedAgent,
+  { role, node, datacenter, replaces }: InvitedAgent,
   secret: string,
   nowMs: number,
 ): readonly EntryCommand[] {
   const given = {
-    Description: `${DESCRIPTIONS[role]} ${node}`,
+    Description: `${DESCRIPTIONS[role]} ${node}${replaces ? inPlaceOf(replaces) : ''}`,
     Local: true,
     NodeIdentities: [{ NodeName: node, Datacenter: datacenter }],
   };
@@ -130,19 +135,26 @@ type Writes = (
 const release = (accessor: string): string => `"tribune acl token delete -accessor-id ${accessor}"`;
 
 /** A server gets the CA's key, and could pose as any node. So it may replace one that is down, which a client agent never may. */
-const nodeWrites: Writes = (tables, { role }, { node, datacenter, presence, nowMs }, secret) => {
+const nodeWrites: Writes = (tables, { role }, { node, datacenter, presence, memberId, nowMs }, secret) => {
   const taken = `the node name ${node} is taken: choose another one with -node`;
   if (presence === 'alive') return taken;
   const accessor = agentAccessor(datacenter, node);
-  const isReplacement = role === 'server' && presence !== 'unknown';
-  if (!isReplacement && tokenWithAccessor(tables, accessor))
-    return `${taken}, or release it with ${release(accessor)} if that machine is gone`;
+  const former = tokenWithAccessor(tables, accessor);
+  // Gossip shows the former member until its successor has started, and the name is the successor's meanwhile.
+  const hasSuccessor = former && memberId && tokenOf(former).Description.endsWith(inPlaceOf(memberId));
+  const isReplacement = role === 'server' && presence !== 'unknown' && !hasSuccessor;
+  if (former && !isReplacement) return `${taken}, or release it with ${release(accessor)} if that machine is gone`;
   if (role === 'client' && presence === 'failed')
     return `${taken}, or release it with "tribune force-leave -prune ${node}" if that machine is gone`;
   const isOfAgent = tables.checks.get(unscoped(node), SERF_HEALTH_CHECK_ID) !== undefined;
   if (tables.nodes.get(unscoped(node)) && !(role === 'server' && isOfAgent))
     return `${taken}, or deregister that node from the catalog`;
-  return agentTokenWrites(tables, { role, node, datacenter }, secret, nowMs);
+  return agentTokenWrites(
+    tables,
+    { role, node, datacenter, replaces: isReplacement ? memberId : undefined },
+    secret,
+    nowMs,
+  );
 };
 
 const datacenterWrites: Writes = (tables, { newDatacenter }, { presence, nowMs }, secret) => {

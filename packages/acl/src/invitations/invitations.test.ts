@@ -103,6 +103,14 @@ describe('claims', () => {
     expect(tokenFor(token)).toBeUndefined();
   });
 
+  test('a failed server is replaced once, until its successor has been a member', () => {
+    const failed = { presence: 'failed', memberId: 'first' };
+    const { token } = join(SERVER, 's2', failed);
+    expect(join(NEXT_SERVER, 's2', failed).refusal).toContain('acl token delete');
+    expect(join(SERVER, 's2', failed)).toEqual({ token, entries: [] });
+    expect(tokenFor(join(NEXT_SERVER, 's2', { ...failed, memberId: 'second' }).token)).toBeDefined();
+  });
+
   test.each(['Web', 'a"b', 'a.b', ''])('the name %j is refused', (node) => {
     expect(join(CLIENTS, node).refusal).toContain('lower-case');
   });

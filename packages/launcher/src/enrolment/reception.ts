@@ -91,12 +91,11 @@ export class Reception {
     if (!invitation) return UNKNOWN;
     const end = invitationEnd(invitation, pins, nowMs);
     if (end !== undefined) return { refusal: end };
-    const presence = presenceOf(
-      invitation.newDatacenter
-        ? wan.filter((member) => serverOf(member)?.datacenter === invitation.newDatacenter)
-        : lan.filter(({ name }) => name.toLowerCase() === node),
-    );
-    const plan = planClaim(tables, invitation, { ...introduction, node, datacenter, presence, nowMs });
+    const members = invitation.newDatacenter
+      ? wan.filter((member) => serverOf(member)?.datacenter === invitation.newDatacenter)
+      : lan.filter(({ name }) => name.toLowerCase() === node);
+    const inGossip = { presence: presenceOf(members), memberId: members[0]?.tags.id };
+    const plan = planClaim(tables, invitation, { ...introduction, node, datacenter, ...inGossip, nowMs });
     if ('refusal' in plan) return plan;
     const admission = { invitation, token: plan.token };
     if (plan.entries.length === 0) return admission;
