@@ -2,6 +2,7 @@
 import { existsSync, mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { get } from 'node:https';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import { createServer } from 'node:tls';
 import { parseInvitation, printInvitation } from '../../acl/src';
 import { askToJoin, newClusterCa } from '../../launcher/src/cluster-ca';
@@ -159,6 +160,22 @@ test('a rebuild from a snapshot has the keys and none of the former invitations,
   expect(agent.process.output).not.toContain('[ERROR]');
 });
 
-test('the joins complete their handshakes, so that the server does not take all machines for one failing client', () => {
-  expect(first.agent.process.output).not.toContain('client="a client"');
+test('a machine that asks again and again is not taken for one that refuses the certificate', async () => {
+  for (let count = 0; count < 4; count++) {
+    await ask(forClients, 'web-1', 'd'.repeat(32));
+    // The server counts the handshakes of one second as one attempt.
+    await sleep(1_100);
+  }
+  expect(first.agent.process.output).not.toContain('ended the handshake');
+});
+
+test('after a forced rotation, a client agent asks the present servers for its certificate', async () => {
+  await web.agent.kill();
+  const gone = web.read('config/cluster.hcl').replace(/^(retry_join +=).*/m, '$1 ["127.0.0.2:1"]');
+  writeFileSync(join(web.configDir, 'cluster.hcl'), gone);
+  expect(first.tribune(['cluster', 'ca', 'rotate', '-force'], token).status).toBe(0);
+  const { stdout: invitation } = first.tribune(['cluster', 'invite', 'create'], token);
+  expect(web.cluster('join', invitation).stdout).toContain("has the cluster's new CA");
+  expect(web.read('config/cluster.hcl')).toMatch(/^retry_join += \[("127\.0\.0\.1:\d+", ){3}"127\.0\.0\.2:1"\]$/m);
+  await web.start().accepts(token);
 });

@@ -16,6 +16,7 @@ export type JoinAnswer =
   | { readonly kind: 'refused' | 'foreign' | 'unavailable'; readonly reason: string };
 
 const HANDSHAKE_MS = 5_000;
+const HTTP2_PREFACE = 'PRI * HTTP/2.0\r\n\r\nSM\r\n\r\n';
 
 /** Asks one server of an invitation. The secret is sent only to a server whose certificate comes from the pinned CA. */
 export async function askToJoin(
@@ -24,8 +25,7 @@ export async function askToJoin(
   applicant: Applicant,
 ): Promise<JoinAnswer> {
   try {
-    const chain = await presentedChain(address, invitation.serverName);
-    const pinned = chain.find(({ raw }) => pinOf(raw) === invitation.pin);
+    const pinned = await pinnedCertificate(address, invitation);
     if (!pinned) return { kind: 'foreign', reason: 'its certificate is not from the CA that the invitation names' };
     const security = TransportSecurity.trusting('internal_rpc', [pinned.toString()], invitation.serverName);
     return await configure({ address, security }, { ...applicant, secret: invitation.secret });
@@ -35,20 +35,21 @@ export async function askToJoin(
   }
 }
 
-/** Nothing is sent or believed here: the next connection verifies that the server's certificate leads to the pinned one. */
-function presentedChain(address: string, servername: string): Promise<readonly X509Certificate[]> {
+/** Nothing is told or believed here: the next connection verifies that the server's certificate leads to the pinned one. */
+function pinnedCertificate(address: string, { serverName, pin }: InvitationText): Promise<X509Certificate | undefined> {
   return new Promise((resolve, reject) => {
     const socket = connect({
       ...splitHostPort(address)!,
-      servername,
+      servername: serverName,
       ALPNProtocols: ['h2'],
       rejectUnauthorized: false,
     });
     socket.setTimeout(HANDSHAKE_MS, () => socket.destroy(new Error('no response')));
     socket.on('error', reject).once('secureConnect', () => {
-      resolve(chainOf(socket));
-      // The server must see the handshake end, or it would report that clients refuse its certificate.
-      socket.end().resume();
+      const pinned = chainOf(socket).find(({ raw }) => pinOf(raw) === pin);
+      resolve(pinned);
+      // A server reports that a client refuses its certificate if that client keeps closing connections without a word.
+      socket.end(pinned ? HTTP2_PREFACE : '').resume();
     });
   });
 }

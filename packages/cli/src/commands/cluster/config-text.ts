@@ -26,6 +26,10 @@ export function configText(welcome: Welcome, node: string, place: Place): string
   return `${paragraphs.filter((one) => one !== '').join('\n\n')}\n`;
 }
 
+/** Returns the configuration with further addresses at the beginning of its `retry_join`. */
+export const withServers = (config: string, servers: readonly string[]): string =>
+  config.replace(/^retry_join *= *\[/m, (start) => start + servers.map((one) => `${quoted(one)}, `).join(''));
+
 const identity = ({ role, datacenter, domain }: Welcome, node: string, { dataDir, bind }: Place): string =>
   paragraph(
     `server     = ${role === 'server'}`,

@@ -89,10 +89,10 @@ class Joining {
     await startAgent(machine, terminal);
   }
 
-  /** The machine has a configuration already, which stays as it is. */
+  /** The machine has a configuration already, which changes only by further servers for a client agent with a new CA. */
   async resume(): Promise<void> {
     const { machine, files, invitation, terminal } = this;
-    const { nodeName: node, mode, keys } = machine.load();
+    const { nodeName: node, mode, keys, joinLan } = machine.load();
     const caFile = join(machine.dataDir, CLUSTER_CA_FILE);
     if (!existsSync(caFile))
       throw new CommandError(
@@ -106,6 +106,7 @@ class Joining {
     }
     const tokenHash = secretName(keys.acl.tokens.agent);
     const { welcome, authorities } = await this.ask({ node, claim: this.savedClaim(), tokenHash });
+    if (mode === 'client') await files.addServers(welcome.servers.filter((one) => !joinLan.addresses.includes(one)));
     files.trust({ ca: welcome.ca, authorities });
     terminal.print(`${node} has the cluster's new CA.`);
     await startAgent(machine, terminal, 'restart');

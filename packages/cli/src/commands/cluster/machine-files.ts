@@ -17,6 +17,7 @@ import { FOUNDING_FILE, FOUNDING_SNAPSHOT_FILE, type ClusterCa, type Founding } 
 import { makeFolder, replacePrivateFile } from '@tribune/platform';
 import { protectDirectory, renameFileSync, syncDirectory } from '@tribune/platform/system';
 import { CommandError } from '../../errors/command-error';
+import { withServers } from './config-text';
 import type { Machine } from './machine';
 
 /** What a command needs to continue after an interruption. Secret. */
@@ -92,6 +93,11 @@ export class MachineFiles {
     this.trust(trust);
     this.makeLogDirectory();
     await this.writeConfig(config);
+  }
+
+  /** A client agent without a certificate cannot gossip yet, so it can ask only the servers of `retry_join` for one. */
+  async addServers(servers: readonly string[]): Promise<void> {
+    if (servers.length > 0) await this.writeConfig(withServers(readFileSync(this.machine.configFile, 'utf8'), servers));
   }
 
   /** A client agent's certificate from a former CA goes, too. */
