@@ -99,7 +99,7 @@ export function lacksForEntries(authorizer: Authorizer, entries: readonly EntryR
   return lacksAmong(authorizer, needed.filter((one) => typeof one !== 'string').toArray());
 }
 
-function readRequirement({ kind, name }: Pick<EntryRow, 'kind' | 'name'>): Requirement | 'public' | 'nobody' {
+export function readRequirement({ kind, name }: Pick<EntryRow, 'kind' | 'name'>): Requirement | 'public' | 'nobody' {
   const readers = entryKind(kind)?.read ?? 'nobody';
   if (readers === 'public' || readers === 'nobody') return readers;
   if (readers === 'operator') return toRead.operator();

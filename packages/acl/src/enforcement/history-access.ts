@@ -1,11 +1,13 @@
 import { entryKind, isKeyChange, keyChangeIn, NAMESPACE, PARTITION, type KvEntry } from '@tribune/model';
 import type { Change, EntryRow } from '@tribune/state-store';
 import { qualify, type StoredName } from '@tribune/tenancy';
-import type { Authorizer } from '../authorizer';
+import type { Authorizer, Requirement } from '../authorizer';
+import { HIDDEN_ROWS_MAX, lacksAmong, requirementsOf, type HiddenRow } from '../denials/hidden-rows';
+import type { Lack } from '../denials/lack';
 import type { Grant } from '../grant';
 import { tenantOfEntry } from '../objects/ownership';
-import { canReadEntry, queryName } from './entry-access';
-import { toRead, toWrite, may } from './requirement';
+import { canReadEntry, queryName, readRequirement } from './entry-access';
+import { toRead, toWrite, may, requirementOf } from './requirement';
 import { canReadRow, shownDelta } from './row-access';
 
 /** Whether a token may read the history of this row. Rows in the journal have no secrets, unlike those of the state. */
@@ -18,6 +20,26 @@ function canReadHistory(authorizer: Authorizer, { table, row }: Change): boolean
   if (history === 'acl' || history === 'peering')
     return authorizer.allows(history, 'read', qualify(tenantOfEntry(row), ''));
   return history === 'query' ? canReadQuery(authorizer, row.value) : canReadEntry(authorizer, row);
+}
+
+/** Returns what the rules lack for the first of these changes, which they hide. */
+export const lacksForChanges = (authorizer: Authorizer, hidden: readonly Change[]): readonly Lack[] =>
+  lacksAmong(authorizer, hidden.slice(0, HIDDEN_ROWS_MAX).flatMap(neededForHistory));
+
+function neededForHistory({ table, row }: Change): readonly Requirement[] {
+  const isOfTenant = table === 'entries' && (row.kind === NAMESPACE || row.kind === PARTITION);
+  if (table === 'settings' || isOfTenant) return [toRead.operator()];
+  if (table !== 'entries') return requirementsOf({ table, row } as HiddenRow);
+  const history = entryKind(row.kind)?.history;
+  if (history === 'acl' || history === 'peering')
+    return [requirementOf(history, 'read', qualify(tenantOfEntry(row), ''))];
+  const needed = history === 'query' ? neededForQuery(row.value) : readRequirement(row);
+  return typeof needed === 'string' ? [] : [needed];
+}
+
+function neededForQuery(value: string): Requirement {
+  const name = queryName(value);
+  return name === undefined ? requirementOf('acl', 'write') : toRead.query(name);
 }
 
 /** Queries without a name are listed only for management tokens. */

@@ -1,7 +1,14 @@
-import { visibleChange, visiblePerson, withoutPastValues, type Grant } from '@tribune/acl';
+import {
+  HIDDEN_ROWS_MAX,
+  lacksForChanges,
+  visibleChange,
+  visiblePerson,
+  withoutPastValues,
+  type Grant,
+} from '@tribune/acl';
 import { declareSize, type Clock } from '@tribune/platform';
 import type { JournalEntry, JournalPage, JournalQuery } from '@tribune/protocol';
-import { encodeChange, kindOf, spansNamespaces } from '@tribune/state-store';
+import { encodeChange, kindOf, spansNamespaces, type Change } from '@tribune/state-store';
 import { decodedName, isInTenant, NO_NAME } from '@tribune/tenancy';
 import { firstOf } from '../database/database';
 import { authorText, NOBODY } from '../format/author';
@@ -36,6 +43,19 @@ export class Reader {
   ) {}
 
   async read(query: JournalQuery, grant: Grant, signal?: AbortSignal): Promise<JournalPage> {
+    const hidden: Change[] = [];
+    const page = await this.search(query, grant, hidden, signal);
+    if (hidden.length > 0) grant.noteLacks?.(lacksForChanges(grant.authorizer, hidden));
+    return page;
+  }
+
+  /** Adds the first changes that the token may not see to `hidden`. */
+  private async search(
+    query: JournalQuery,
+    grant: Grant,
+    hidden: Change[],
+    signal?: AbortSignal,
+  ): Promise<JournalPage> {
     const { authorizer } = grant;
     const direction = await this.withinTimes(query, directionOf(query));
     const deadlineMs = this.clock.monotonicMs() + SEARCH_MS;
@@ -55,6 +75,7 @@ export class Reader {
         const isOwn = stored && isOfTenant(stored.change, each.place.revision);
         if (!stored || !(isOwn instanceof Promise ? await isOwn : isOwn)) continue;
         const entry = entryOf(each.place, stored, grant);
+        if (!entry && hidden.length < HIDDEN_ROWS_MAX) hidden.push(stored.change);
         if (!entry || !accepts(entry)) continue;
         bytes += entry.change.length;
         if (entries.push(entry) === query.limit || PAGE_BYTES.isReachedBy(bytes)) return page(each.place);

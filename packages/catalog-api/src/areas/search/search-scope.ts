@@ -1,4 +1,14 @@
-import { canReadRow, may, shownCheck, toList, type Authorizer } from '@tribune/acl';
+import {
+  canReadRow,
+  HIDDEN_ROWS_MAX,
+  may,
+  requirementsOf,
+  shownCheck,
+  toList,
+  toRead,
+  type Authorizer,
+  type Requirement,
+} from '@tribune/acl';
 import type { Searched } from '@tribune/http-api';
 import type { KvEntry, Node, ServiceInstance } from '@tribune/model';
 import type { ReadTables } from '@tribune/state-store';
@@ -7,8 +17,8 @@ import type { Needle } from './needle';
 
 /** What is looked for, where, and for whom. */
 export class SearchScope {
-  /** A row was left out that the token may not read. */
-  hasHidden = false;
+  /** What the first rows need that were left out because the token may not read them. */
+  readonly hidden: (readonly Requirement[])[] = [];
 
   constructor(
     readonly tables: ReadTables,
@@ -39,18 +49,25 @@ export class SearchScope {
     return this.tables.checks
       .ofInstance(node, serviceId)
       .filter((check) => !(this.isFailingOnly && check.status === 'passing'))
-      .filter((check) => this.tell(canReadRow(this.authorizer, 'checks', check)))
+      .filter(
+        (check) =>
+          canReadRow(this.authorizer, 'checks', check) ||
+          this.hide(() => requirementsOf({ table: 'checks', row: check })),
+      )
       .map((check) => shownCheck(this.authorizer, check).output);
   }
 
-  readonly seesNode = (row: Node): boolean => this.tell(canReadRow(this.authorizer, 'nodes', row));
-  readonly seesInstance = (row: ServiceInstance): boolean => this.tell(canReadRow(this.authorizer, 'services', row));
+  readonly seesNode = (row: Node): boolean =>
+    canReadRow(this.authorizer, 'nodes', row) || this.hide(() => requirementsOf({ table: 'nodes', row }));
+  readonly seesInstance = (row: ServiceInstance): boolean =>
+    canReadRow(this.authorizer, 'services', row) || this.hide(() => requirementsOf({ table: 'services', row }));
   /** With `enable_key_list_policy`, who may read a key may not always learn that it exists. */
   readonly seesKey = (row: KvEntry): boolean =>
-    this.tell(canReadRow(this.authorizer, 'kv', row) && may(this.authorizer, toList.keys(row.key)));
+    (canReadRow(this.authorizer, 'kv', row) && may(this.authorizer, toList.keys(row.key))) ||
+    this.hide(() => [toRead.key(row.key), toList.keys(row.key)]);
 
-  private tell(isVisible: boolean): boolean {
-    if (!isVisible) this.hasHidden = true;
-    return isVisible;
+  private hide(needed: () => readonly Requirement[]): false {
+    if (this.hidden.length < HIDDEN_ROWS_MAX) this.hidden.push(needed());
+    return false;
   }
 }

@@ -1,4 +1,5 @@
 import { Controller } from '@nestjs/common';
+import { lacksAmong } from '@tribune/acl';
 import { SingleReads } from '../../http/answers/single-reads';
 import type { Call } from '../../http/call';
 import type { Reply } from '../../http/reply';
@@ -17,10 +18,13 @@ export class SearchController {
   async search(call: Call): Promise<Reply> {
     const { needles, searched, isFailingOnly, ...page } = searchRequest(call.query);
     const topics = [{ kind: 'catalog' }, ...keyTopics(call.qualify(''))] as const;
-    return this.reads.answer(call, topics, async (tables, { authorizer }, run) => {
+    return this.reads.answer(call, topics, async (tables, grant, run) => {
+      const { authorizer } = grant;
       const scope = new SearchScope(tables, authorizer, needles, searched, isFailingOnly, call.hasTenants);
       const { findings, cursor } = await searchPage(scope, page, run);
-      return { members: { Results: findings, Cursor: cursor }, isFiltered: scope.hasHidden };
+      const isFiltered = scope.hidden.length > 0;
+      if (isFiltered) grant.noteLacks?.(lacksAmong(authorizer, scope.hidden.flat()));
+      return { members: { Results: findings, Cursor: cursor }, isFiltered };
     });
   }
 }

@@ -138,6 +138,32 @@ test('a new cluster has no denials, and notes those whose responses name no perm
     ]);
   }));
 
+test('what a search, a list of locks and the history leave out is noted', () =>
+  withCluster({ seed: 1, clientAgents: 0 }, async (cluster) => {
+    const [server] = cluster.servers as [SimAgent];
+    const { ID } = await cluster.json<{ ID: string }>(server, 'PUT /session/create', {});
+    await cluster.json(server, `PUT /kv/held?acquire=${ID}`, 'x');
+    const paths = [
+      '/search?q=held',
+      '/session/locks',
+      `/session/locks/${server.name}`,
+      '/events',
+      '/kv/?recurse&at=0s',
+    ];
+    for (const [place, path] of paths.entries()) {
+      const token = await tokenWith(
+        cluster,
+        `reader-${place}`,
+        'key_prefix "" { policy = "list" } key "held" { policy = "deny" } service_prefix "" { policy = "read" } node_prefix "" { policy = "read" }',
+      );
+      await cluster.clients.http(server, { path, token });
+      expect([path, await denialsOf(cluster, server, `(reader-${place})`)]).toEqual([
+        path,
+        expect.arrayContaining([expect.stringMatching(/^filtered key "held"/)]),
+      ]);
+    }
+  }));
+
 test.each(['combined', 'apart'] as const)('status follows a cluster into an outage, with the layout %s', (layout) =>
   withCluster({ seed: 1, layout, clientAgents: 1 }, async (cluster) => {
     const [agent] = cluster.clientAgents as [SimAgent];
@@ -154,6 +180,16 @@ test.each(['combined', 'apart'] as const)('status follows a cluster into an outa
       printed: expect.stringMatching(/Could not be read:\n.*operator:read/),
     });
     const leader = await cluster.leader();
+    agent.machine.losePower();
+    await cluster.timeline.sleep(30_000);
+    expect(await cluster.command(leader, 'status', token)).toEqual({
+      code: 2,
+      printed: expect.stringMatching(/Problems:\n +A client agent has failed[^\n]*\n$/),
+    });
+    await cluster.command(leader, `force-leave ${agent.name}`);
+    await cluster.until('that all is well', async () => (await cluster.command(leader, 'status', token)).code === 0);
+    agent.start();
+    await cluster.timeline.sleep(10_000);
     for (const server of cluster.servers) if (server !== leader) server.machine.losePower();
     await cluster.timeline.sleep(30_000);
     expect(await status()).toEqual({

@@ -1,7 +1,7 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { toRead } from '@tribune/acl';
 import { PAST_PARAMETERS } from '@tribune/http-api';
-import { hasHiddenRows, LOCAL, rowsFor } from '@tribune/pipeline';
+import { hasHiddenRows, lacksIn, LOCAL, rowsFor } from '@tribune/pipeline';
 import type { Clock } from '@tribune/platform';
 import { badRequest } from '@tribune/platform/http-error';
 import { PastKeys } from '@tribune/state-store';
@@ -62,6 +62,7 @@ export class PastReads {
     const rows = rowsFor(read)(past.tables);
     const { content } = evaluate(rows, grant);
     const { status, headers, body } = await encodeContent(content, call.layout, run);
+    grant.noteLacks?.(lacksIn(rows));
     const told = [
       ...indexHeaders(revision, FRESH),
       ...(unknown > 0 ? [KEYS_NOT_KEPT, String(unknown)] : []),
