@@ -1,4 +1,5 @@
 // The life of a cluster from `tribune cluster init`, by the steps of the guides. The tests run in this order.
+import { invitationsIn } from '../../src/invited-machine';
 import { ARTIFACTS, bootWithReleases, installation } from '../../src/lab/hosts/artifacts';
 import { Reader, START_OVER } from '../../src/lab/hosts/reader';
 import { prints } from '../../src/lab/shell';
@@ -10,7 +11,7 @@ const stepsOf = (page) => blocks.of(page).filter((script) => /^# On (?!a single)
 const DIG = 'dig @127.0.0.1 -p 8600 +short';
 
 describe('a cluster from tribune cluster init', () => {
-  let cluster, first, web, reader;
+  let cluster, first, web, reader, east, next;
 
   beforeAll(async () => {
     ({ first, web } = cluster = await bootWithReleases());
@@ -87,7 +88,7 @@ describe('a cluster from tribune cluster init', () => {
   });
 
   test('a second datacenter is founded, and invites its own machines', async () => {
-    const [east, next] = [await cluster.lab.add('east-1', '10.0.0.31'), await cluster.lab.add('east-2', '10.0.0.32')];
+    [east, next] = [await cluster.lab.add('east-1', '10.0.0.31'), await cluster.lab.add('east-2', '10.0.0.32')];
     for (const host of [east, next]) await host.run(INSTALL);
     cluster.hosts.push(east);
     expect(await reader.follow(stepsOf('datacenters'))).toMatch(
@@ -99,6 +100,38 @@ describe('a cluster from tribune cluster init', () => {
     await prints(web, `${DIG} east-2.node.dc2.consul`, /^10\.0\.0\.32$/m);
     await prints(next, `${DIG} web.service.dc1.consul`, /^10\.0\.0\.21$/m);
     await prints(first, `curl -s 'http://127.0.0.1:8500/v1/acl/replication?dc=dc2'`, /"Running":true/);
+  });
+
+  test('the second datacenter is rebuilt from its snapshot', async () => {
+    const token = (await first.run('cat management.token')).trim();
+    const step = (command) => `export CONSUL_HTTP_TOKEN=${token}\n${blocks.inline('backup', command)}`;
+    await east.run(`export CONSUL_HTTP_TOKEN=${token}; tribune kv put color red; tribune snapshot save backup.snap`);
+    for (const host of [east, next]) await host.run(START_OVER);
+    await prints(first, 'tribune members -wan | grep dc2 | grep -c failed', /^2$/m);
+
+    const [invite, join] = stepsOf('datacenters');
+    const [invitation] = invitationsIn(await first.run(invite));
+    const joinAs = (host, text) => host.run(`{\n${join}\n} <<< "$1"`, text);
+    const release = (refusal) => /"(tribune acl token delete .*?)"/.exec(refusal)[1];
+    await first.run(release(await joinAs(east, invitation).catch(String)));
+    await joinAs(east, invitation);
+    await east.run(step('tribune snapshot restore backup.snap'));
+    const [, secret] = /agent = "(.*)"/.exec(await east.run('cat /etc/tribune.d/cluster.hcl'));
+    const create = step('tribune acl token create -local -node-identity=NODE:dc2 -secret=SECRET');
+    await east.run(create.replace('NODE', east.name).replace('SECRET', secret));
+    const [forNext] = invitationsIn(await east.run(step('tribune cluster invite create -server')));
+    await east.run(release(await joinAs(next, forNext).catch(String)));
+    await joinAs(next, forNext);
+
+    await prints(first, 'tribune kv get -datacenter=dc2 color', /^red$/m);
+    await prints(first, 'tribune operator raft list-peers -datacenter=dc2', /east-1.*east-2/s);
+    for (const host of [east, next]) {
+      const id = await host.run('head -c 8 /var/lib/tribune/node-id');
+      await prints(first, 'tribune catalog nodes -datacenter=dc2', new RegExp(id));
+    }
+    await prints(next, `${DIG} web.service.dc1.consul`, /^10\.0\.0\.21$/m);
+    await first.run('tribune acl policy create -name=rebuilt');
+    await prints(first, 'tribune acl policy list -datacenter=dc2', /rebuilt/);
   });
 });
 
