@@ -102,16 +102,13 @@ describe('deploy/compose/pieces.yaml', () => {
   const project = new ComposeProject(['deploy/compose/pieces.yaml']);
   afterAll(() => project.down());
 
-  it('lets a service wait for the ones it needs, and logs which', async () => {
-    await project.up('dns-gateway-1', 'catalog-api', 'raft-core');
-    for (const [service, neighbour] of [
-      ['raft-core', 'gossip at gossip:8311'],
-      ['catalog-api', 'health-runner at health-runner:8321'],
-    ] as const) {
-      const container = await project.container(service);
-      await eventually(service, async () => (await container.output()).includes(`waiting for ${neighbour}`));
-      expect((await container.state()).Health?.Status).not.toBe('healthy');
-    }
+  it('lets a component wait for its owner, and logs that', async () => {
+    await project.up('catalog-api');
+    const api = await project.container('catalog-api');
+    await eventually('the wait', async () =>
+      (await api.output()).includes('waiting for the owner: address=raft-core:8309'),
+    );
+    expect((await api.state()).Health?.Status).not.toBe('healthy');
     await project.up();
     for (const service of ['gossip', 'raft-core', 'health-runner', 'catalog-api', 'dns-gateway-1', 'dns-gateway-2'])
       await (await project.container(service)).healthy();
