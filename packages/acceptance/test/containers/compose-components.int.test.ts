@@ -360,7 +360,7 @@ describe('deploy/compose/components.yaml', () => {
   });
 });
 
-describe('a cluster that 0.5.0 has created', () => {
+describe('a cluster that the previous release has created', () => {
   const resolver = new Resolver({ timeout: 1000, tries: 3 });
   resolver.setServers([8600, 8610, 8620].map((port) => `127.0.0.1:${port}`));
 
