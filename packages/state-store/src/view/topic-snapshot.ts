@@ -1,3 +1,4 @@
+import type { ServiceInstance } from '@tribune/model';
 import type { Topic } from '@tribune/protocol';
 import { DEFAULT_TENANT, lowerCased, NO_NAME, type StoredName } from '@tribune/tenancy';
 import { possibleGateways, SERVICE_DEFAULTS } from '../queries/linked-gateways';
@@ -72,15 +73,24 @@ function* nodeRows(tables: ReadTables, name: StoredName): Generator<Delta> {
 export const serviceEntries = (tables: ReadTables, service: StoredName): Iterable<Delta> =>
   puts('entries', [...possibleGateways(tables, service), ...tables.entries.spellings(SERVICE_DEFAULTS, service)]);
 
-/** A native instance is included twice. A replica stores it once. */
+const gatewayNames = (tables: ReadTables, service: StoredName): readonly StoredName[] =>
+  possibleGateways(tables, service).map(({ name }) => name);
+
+/** The instances in the topic of a service. A native one is included twice, and a replica stores it once. */
+export const topicInstances = (
+  tables: ReadTables,
+  service: StoredName,
+  gateways = gatewayNames(tables, service),
+): readonly ServiceInstance[] => [...tables.services.named(service), ...tables.services.connectFor(service, gateways)];
+
 function* serviceRows(tables: ReadTables, service: StoredName): Generator<Delta> {
-  const names = possibleGateways(tables, service).map(({ name }) => name);
+  const names = gatewayNames(tables, service);
   yield* serviceEntries(tables, service);
   yield* puts(
     'indexes',
     names.flatMap((name) => tables.indexes.find({ name: serviceIndexName(name), index: 0 }) ?? []),
   );
-  const instances = [...tables.services.named(service), ...tables.services.connectFor(service, names)];
+  const instances = topicInstances(tables, service, names);
   for (const name of new Set(instances.map((instance) => lowerCased(instance.node)))) {
     yield* hostRows(tables, name);
   }

@@ -19,7 +19,7 @@ import type { Subscription } from './subscriptions';
 /** What a server knows about the tokens of clients. */
 export interface TokenSource {
   readonly defaultPolicy: string;
-  readonly view: Pick<View, 'tables' | 'revision'>;
+  readonly view: Pick<View, 'tables' | 'follow'>;
   /** Undefined for a token that does not exist. */
   grantOf(secret: string, isUse?: boolean): Grant | undefined;
   /** Whether a token's reads of a topic count for a rate limit, so that the server must see each of them. */
