@@ -1,4 +1,4 @@
-import { X509Certificate } from 'node:crypto';
+import { constants, X509Certificate } from 'node:crypto';
 import type { Socket } from 'node:net';
 import {
   createSecureContext,
@@ -139,6 +139,8 @@ export class ConnectionGate {
     const options = { ...security.serverOptions(), ALPNProtocols: ['h2', ...protocols.keys()] };
     // `identify` refuses clients, too, and it can still name their certificates.
     if (acceptsStrangers || peers || security.protocol === 'internal_rpc') options.rejectUnauthorized = false;
+    // Agents resume no sessions, and to put the client's certificate into tickets takes a fifth of a handshake.
+    if (security.protocol === 'internal_rpc') options.secureOptions = constants.SSL_OP_NO_TICKET;
     if (peers) options.SNICallback = (name, done) => done(null, this.contextFor(name, peers));
     const server = createServer(options, (socket) => {
       security.connections.add(socket);

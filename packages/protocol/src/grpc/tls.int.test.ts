@@ -63,6 +63,17 @@ describe('gRPC with TLS', () => {
     callUnary(open(given, 'tribune.control.v1.Control'), 'metrics', {}, 2_000);
   const serving = { status: 'SERVING' };
 
+  test('the port for agents resumes no session, so each connection shows its certificate', async () => {
+    await listen(await security(ca, SERVER, STRICT));
+    const options = { ...(await security(ca, CLIENT, STRICT)).clientOptions(), servername: SERVER };
+    const first = connect(server.port, '127.0.0.1', options).resume();
+    const [session] = await once(first, 'session');
+    const second = connect(server.port, '127.0.0.1', { ...options, session });
+    await once(second, 'secureConnect');
+    expect(second.isSessionReused()).toBe(false);
+    for (const socket of [first, second]) socket.destroy();
+  });
+
   test.each([
     ['succeeds', () => ca, serving],
     ['fails', () => otherCa, undefined],
