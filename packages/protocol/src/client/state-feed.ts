@@ -19,6 +19,7 @@ export class GrpcFeedStream implements FeedStream {
   private watchdog: Timer | undefined;
   private lastMessageMs: number;
   private closed = false;
+  private hasHeaders = false;
 
   constructor(
     private readonly server: Connection,
@@ -39,7 +40,11 @@ export class GrpcFeedStream implements FeedStream {
       unfollow();
       link.release(server);
     });
-    callDirectly(this.call);
+    callDirectly(this.call, { gathers: true });
+    this.call.once('metadata', () => {
+      this.hasHeaders = true;
+      this.call.uncork();
+    });
     this.call.on('error', () => undefined); // The iterator throws it; without a listener it would end the process.
     this.lastMessageMs = link.clock.monotonicMs();
     this.watch();
@@ -47,8 +52,14 @@ export class GrpcFeedStream implements FeedStream {
     signal.addEventListener('abort', this.close);
   }
 
+  /**
+   * Until the server's headers arrive, grpc-js sends each request in a packet of its own, and the server responds to each with a
+   * progress event. So only the first one is sent before them, without which a server of 0.6.0 sends none.
+   */
   send(request: FeedRequest): void {
-    if (!this.closed) this.call.write(feedRequestToWire(request));
+    if (this.closed) return;
+    this.call.write(feedRequestToWire(request));
+    if (!this.hasHeaders && this.call.writableCorked === 0) this.call.cork();
   }
 
   // An arrow, since it is a listener too; the signal may outlive many streams.

@@ -13,11 +13,16 @@ const asIs = (bytes: Buffer): Buffer => bytes;
 const numbered = (count: number, bytes: number) => Array.from({ length: count }, (_, i) => Buffer.alloc(bytes, i));
 
 /** Both ends of one call. */
-async function open({ server = {} as Partial<GrpcServerOptions>, channel = {}, first = [] as Buffer[] } = {}) {
+async function open({
+  server = {} as Partial<GrpcServerOptions>,
+  channel = {},
+  first = [] as Buffer[],
+  direct = {},
+} = {}) {
   const grpc = new GrpcServer({ security: 'plain', address: '127.0.0.1:0', ...server }, silentLogger);
   let served: any;
   const propose = (call: any): void => {
-    serveDirectly((served = call));
+    serveDirectly((served = call), direct);
     call.sendMetadata(new Metadata());
   };
   await grpc.add('tribune.state.v1.State', { propose }, { isRaw: true }).start();
@@ -28,7 +33,7 @@ async function open({ server = {} as Partial<GrpcServerOptions>, channel = {}, f
     () => client.close(),
     () => grpc.stop(),
   );
-  callDirectly(call);
+  callDirectly(call, direct);
   call.on('error', () => undefined);
   for (const message of first) call.write(message);
   await once(call, 'metadata');
@@ -54,11 +59,26 @@ it('finds the private fields in this version of grpc-js', async () => {
   for (const spy of passed) expect(spy).not.toHaveBeenCalled();
 });
 
-it('keeps the order of messages of any size, also of those from before the answer', async () => {
-  const [first, later] = [numbered(20, 70_000), [...numbered(200, 0), ...numbered(200, 999), ...numbered(3, 1 << 20)]];
-  const all = await echoed(await open({ first }), later);
-  expect(all.map((one) => [one.length, one[0]])).toEqual([...first, ...later].map((one) => [one.length, one[0]]));
+it('gathers the messages that follow one another without a turn of the event loop', async () => {
+  const { call, served } = await open({ direct: { gathers: true } });
+  const chunks: number[] = [];
+  served.call.stream.on('data', ({ length }: Buffer) => chunks.push(length));
+  for (const message of numbered(5, 10)) await call.write(message);
+  expect(await echoed({ call, served }, [])).toEqual(numbered(5, 10));
+  expect(chunks).toEqual([5 * 15]);
 });
+
+it.each([{}, { gathers: true }])(
+  'keeps the order of messages of any size, also of those from before the answer: %j',
+  async (direct) => {
+    const [first, later] = [
+      numbered(20, 70_000),
+      [...numbered(200, 0), ...numbered(200, 999), ...numbered(3, 1 << 20)],
+    ];
+    const all = await echoed(await open({ first, direct }), later);
+    expect(all.map((one) => [one.length, one[0]])).toEqual([...first, ...later].map((one) => [one.length, one[0]]));
+  },
+);
 
 it('tears no message whose first part arrives with the headers', async () => {
   const message = Buffer.alloc(100, 7);

@@ -60,16 +60,22 @@ interface End<Call> {
   readonly fail: (thrown: unknown) => void;
 }
 
+export interface DirectOptions {
+  /** Messages come in bursts. Node would send the first one alone, and the others in a second packet. @default false */
+  readonly gathers?: boolean;
+}
+
 /** For the server's side, before anything is read or written. */
 export function serveDirectly<Request, Response>(
   call: ServerDuplexStream<Request, Response> | ServerWritableStream<Request, Response>,
+  options: DirectOptions = {},
 ): void {
   const inner = (call as unknown as { readonly call?: ServerCall }).call;
   if (!inner?.stream || inner.incomingEncoding !== 'identity') return;
   const { stream, handler: codec } = inner;
   const end = { call, stream, codec, fail: (thrown: unknown) => call.emit('error', toServiceError(thrown)) };
   if ('read' in call) readDirectly({ ...end, call }, inner.maxReceiveMessageSize);
-  writeDirectly(end, () => stream.headersSent);
+  writeDirectly(end, () => stream.headersSent, options);
 }
 
 /** Returns the HTTP/2 stream of a call that this process serves. */
@@ -90,6 +96,7 @@ export function bufferLittle(call: object): void {
 /** For the client's side, when the call is made. The server must not compress. */
 export function callDirectly<Response>(
   call: ClientReadableStream<Response> | ClientDuplexStream<never, Response>,
+  options: DirectOptions = {},
 ): void {
   const fail = (thrown: unknown): void => {
     const { code, details } = toServiceError(thrown);
@@ -106,7 +113,7 @@ export function callDirectly<Response>(
     if (isAmidMessages(attempt.call.child)) new ReadAhead(call, stream).takeSingly();
     else readDirectly(end, decoder.maxReadMessageLength);
     if ('write' in call)
-      writeDirectly({ ...end, call }, () => attempt.nextMessageToSend === retrying!.getNextBufferIndex());
+      writeDirectly({ ...end, call }, () => attempt.nextMessageToSend === retrying!.getNextBufferIndex(), options);
   });
 }
 
@@ -132,11 +139,15 @@ function readDirectly({ call, stream, codec, fail }: End<Readable>, bytesMax: nu
 }
 
 /**
- * Messages of one turn share a packet. A stream that has ended drops them: grpc-js tells why.
+ * A stream that has ended drops its messages: grpc-js tells why.
  *
  * @param mayBegin grpc-js holds nothing that a message could overtake
  */
-function writeDirectly({ call, stream, codec, fail }: End<Writable>, mayBegin: () => boolean): void {
+function writeDirectly(
+  { call, stream, codec, fail }: End<Writable>,
+  mayBegin: () => boolean,
+  { gathers }: DirectOptions,
+): void {
   let waiting: (() => void) | undefined;
   const goOn = (): void => {
     const done = waiting;
@@ -146,6 +157,7 @@ function writeDirectly({ call, stream, codec, fail }: End<Writable>, mayBegin: (
   stream.on('drain', goOn).on('close', goOn);
   const direct: Writable['_write'] = (message, _encoding, done) => {
     waiting = done;
+    if (gathers && stream.writableCorked === 0) gatherUntilNextTick(stream);
     try {
       if (stream.writable && !writeFramed(stream, codec.serialize(message))) return;
     } catch (thrown) {
@@ -155,4 +167,10 @@ function writeDirectly({ call, stream, codec, fail }: End<Writable>, mayBegin: (
   };
   const usual = call._write.bind(call);
   call._write = (...given) => (mayBegin() ? (call._write = direct) : usual)(...given);
+}
+
+/** The next tick follows all pending promises, and precedes Node's sending, so no message is late. */
+function gatherUntilNextTick(stream: Writable): void {
+  stream.cork();
+  process.nextTick(() => stream.uncork());
 }

@@ -1,11 +1,14 @@
+import { Metadata } from '@grpc/grpc-js';
 import { silentLogger, systemClock, systemRandom } from '@tribune/platform';
 import { eventually } from '../../../testkit/src/eventually';
 import { ownChange, type Origin } from '../api/origin';
 import type { ProposeResult, StateApi } from '../api/state';
 import { connectState } from '../client/state-client';
+import { serveDirectly } from './direct-stream';
 import { permissionDenied, permissionDeniedReason } from './permission';
 import { GrpcServer } from './server';
 import { StateService } from './state-service';
+import { feedEventToWire, feedRequestFromWire } from './state-wire';
 
 it('a feed that cannot be opened fails its caller, not the server', async () => {
   const api = {
@@ -91,6 +94,33 @@ it('every request arrives with its own token and origin', async () => {
   expect(permissionDeniedReason(await feed.next().catch((error: unknown) => error))).toBe('ACL not found');
   await expect(client.renewSession('s', 'tøken')).rejects.toThrow('ACL not found');
   expect(tokens).toEqual(['a', '', 'b', 'c', 'd', 'e', 'f']);
+  client.close();
+  await grpc.stop();
+});
+
+it.each([
+  ['at once', true],
+  ['with its first event', false],
+])('the first requests of a feed arrive in two parts at a server that sends its headers %s', async (_, isEarly) => {
+  const parts: number[][] = [];
+  const feed = (call: any): void => {
+    serveDirectly(call);
+    if (isEarly) call.sendMetadata(new Metadata());
+    call.call.stream.prependListener('data', () => parts.push([]));
+    call.on('data', (request: any) => {
+      const { id } = feedRequestFromWire(request);
+      parts.at(-1)!.push(id);
+      call.write(feedEventToWire({ kind: 'resumed', id }));
+    });
+  };
+  const grpc = new GrpcServer({ security: 'plain', address: '127.0.0.1:0' }, silentLogger);
+  await grpc.add('tribune.state.v1.State', { feed }).start();
+  const ports = { clock: systemClock, random: systemRandom, logger: silentLogger };
+  const client = connectState({ security: 'plain', servers: () => [`127.0.0.1:${grpc.port}`], ...ports });
+  const stream = client.feed(new AbortController().signal);
+  for (const id of [1, 2, 3, 4]) stream.send({ kind: 'unsubscribe', id });
+  for await (const event of stream) if (event.id === 4) stream.close();
+  expect(parts).toEqual([[1], [2, 3, 4]]);
   client.close();
   await grpc.stop();
 });

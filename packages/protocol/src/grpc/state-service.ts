@@ -10,7 +10,7 @@ import { messageOf } from '@tribune/platform';
 import type { Tenant } from '@tribune/tenancy';
 import { BATCH_ITEMS_MAX, LEASES_PER_RENEWAL_MAX, renewAndRead, type FeedStream, type StateApi } from '../api/state';
 import { senderOf } from './call-sender';
-import { serveDirectly } from './direct-stream';
+import { serveDirectly, type DirectOptions } from './direct-stream';
 import type { Implementation, Received, Sent, StateProto } from './messages';
 import { PartialFeeds, type PartialFeed } from './partial-feeds';
 import { tokenOf } from './permission';
@@ -64,7 +64,7 @@ export class StateService {
     return {
       propose: (call) =>
         this.serve(call, (api) => this.propose(call, forWrites && !isForwarded(call) ? forWrites() : api)),
-      feed: (call) => this.serve(call, (api) => void this.feed(call, api)),
+      feed: (call) => this.serve(call, (api) => void this.feed(call, api), { gathers: true }),
       readFences: (call) => this.serve(call, () => this.readFences(call)),
       followLeader: (call) => this.followLeader(call),
       status: unary(async (_, call) => wire.statusToWire(await this.apiFor(call).status())),
@@ -128,9 +128,13 @@ export class StateService {
     return isForwarded(call) ? this.collaborators.leaderOnly() : this.collaborators.api();
   }
 
-  private serve(call: ProposeCall | FeedCall | QuestionCall, handle: (api: StateApi) => void): void {
+  private serve(
+    call: ProposeCall | FeedCall | QuestionCall,
+    handle: (api: StateApi) => void,
+    options?: DirectOptions,
+  ): void {
     try {
-      serveDirectly<unknown, never>(call);
+      serveDirectly<unknown, never>(call, options);
       handle(this.apiFor(call));
     } catch (thrown) {
       call.emit('error', toServiceError(thrown));
@@ -224,9 +228,10 @@ export class StateService {
     } catch (thrown) {
       return void call.emit('error', toServiceError(thrown));
     }
-    const stopping = toServiceError(unavailable('the server is stopping'));
-    const ending = { end: (): void => void call.emit('error', stopping) };
+    const ending = { end: (): void => void call.emit('error', toServiceError(unavailable('the server is stopping'))) };
     this.open.add(ending);
+    // The client waits for the headers before it sends its second request.
+    call.sendMetadata(new Metadata());
     const peer = call.getPeer();
     const partial: PartialFeed = { stream, revision: 0 };
     let resume = (): void => undefined;
