@@ -157,6 +157,7 @@ test('requests without a token have the rights of the anonymous token, also befo
 test('the first leader creates what always exists; a second one writes nothing', () => {
   const scene = new Scene();
   const config = { managementSecret: SECRET, managementAccessor: ACCESSOR, nowMs: scene.nowMs };
+  scene.apply(initialEntries(config, scene.machine.view.tables).at(-1)!);
   expect(() => scene.resolver.resolve(SECRET)).toThrow('ACL system must be bootstrapped');
   for (const command of initialEntries(config, scene.machine.view.tables)) scene.apply(command);
   expect(scene.resolver.resolve(SECRET)).toMatchObject({ accessor: ACCESSOR, authorizer: { isUnlimited: true } });

@@ -326,7 +326,9 @@ export class TokenResolver implements AccessControl {
         this.options.noteLacks,
       );
     this.options.unknown?.(secret);
-    throw unknownToken(this.options.isSecondary || tables.settings.get(BOOTSTRAP_SETTING) !== undefined);
+    // The first leader's setting can overtake its first tokens. Agents try again soon only while the cluster is not bootstrapped.
+    const hasTokens = tables.entries.get(ACL_KINDS.token, secretName(ANONYMOUS_SECRET)) !== undefined;
+    throw unknownToken(this.options.isSecondary || (hasTokens && tables.settings.get(BOOTSTRAP_SETTING) !== undefined));
   }
 
   private forget(deltas: readonly Delta[]): void {
