@@ -93,6 +93,7 @@ const DECODERS = [
   'model/src/directory-record.ts',
   'model/src/mesh-names.ts',
   'protocol/src/grpc/',
+  'replica/src/stored/stored-rows.ts',
   'replica/src/topic-leases.ts',
   'state-store/src/encoding/',
   'state-store/src/queries/overrides.ts',

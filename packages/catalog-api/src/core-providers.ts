@@ -11,7 +11,6 @@ import { constructed } from './http/constructed';
 import { Parking } from './http/answers/parking';
 import { Reads } from './http/answers/reads';
 import { SingleReads } from './http/answers/single-reads';
-import { TopicReads } from './http/answers/topic-reads';
 import { CatalogApiMetrics } from './http/request-metrics';
 import type { CatalogApiCollaborators } from './collaborators';
 import type { CatalogApiOptions } from './http/options';
@@ -124,6 +123,5 @@ const SHARED_PROVIDERS: Provider[] = [
       ),
   },
   SingleReads,
-  TopicReads,
   Reads,
 ];

@@ -97,6 +97,7 @@ function sharedBy(
       access: tokens.access,
       clock,
       random,
+      tenancy: context.get(TenancySwitch),
       limits,
       fairness,
     },

@@ -33,7 +33,6 @@ export function httpCall(operation, query, handler, { token = '', address = '10.
       layout: 'compact',
       caller: new Caller(token, NO_ACCESS_CONTROL, { node: 'n1', address, message: '' }),
       keyLimits: catalogApiDefaults.limits,
-      hasTenants: false,
       here: 'dc1',
     },
   );

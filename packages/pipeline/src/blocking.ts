@@ -61,5 +61,5 @@ async function readAgain(read: GrantedRead): Promise<unknown> {
   const { operation, query, options, reader } = read;
   operation.caller.renew();
   const outcome = await reader(operation, query, { ...options, index: 0 });
-  return outcome instanceof Forward ? handOver(read, 0) : outcome;
+  return outcome instanceof Forward ? outcome.atOnce() : outcome;
 }

@@ -4,10 +4,20 @@
  */
 export { Caller } from './caller';
 export { chain } from './chain';
+export type { Fallback } from './fallback';
 export type { Guards, Wait } from './guards';
 export { keyOf } from './key';
 export type { Demand, Operation, Reader } from './operation';
-export { answeredHere, Forward, LEFT_TO_SERVERS, TO_SERVER, Waiting, type Outcome, type Settled } from './outcome';
+export {
+  answeredHere,
+  Forward,
+  Stored,
+  TO_SERVER,
+  unlessForwarded,
+  Waiting,
+  type Outcome,
+  type Settled,
+} from './outcome';
 export { readOwnRows } from './own-read';
 export { createPipeline, type Pipeline } from './pipeline';
 export {
@@ -23,5 +33,5 @@ export {
 export { FRESH, hasHiddenRows, lacksIn, rowsFor, type Freshness, type GrantedRead } from './read';
 export { Deadlines, overdue } from './deadlines';
 export type { PipelineSettings } from './stage';
-export { NO_PATH } from './stages/forwarding';
+export { NO_PATH } from './placement';
 export type { Guarded, GuardedAccess, TokenGuard } from './token-guard';

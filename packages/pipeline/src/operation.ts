@@ -1,4 +1,5 @@
 import type { KnownReach } from '@tribune/http-api';
+import type { Question } from '@tribune/replica';
 import type { Tenant } from '@tribune/tenancy';
 import type { Caller } from './caller';
 import type { Guards } from './guards';
@@ -35,12 +36,22 @@ export interface Operation<Response = unknown> {
   readonly shared: KnownReach['shared'];
   /** Only servers have the data, even where a client agent has a copy of the state. */
   readonly needsServers: boolean;
-  /** How a client agent can serve the request itself: from its replica, from there only without ACLs, as a proposal to the leader, or not at all. */
-  readonly atAgent: 'replica' | 'withoutAcls' | 'proposal' | undefined;
+  /** How a client agent can serve the request itself. It is what the description says, unless the arguments rule that out. */
+  readonly atAgent: KnownReach['atAgent'];
+  /** What a client agent stores its answer under. @default it is not stored */
+  readonly question?: Question | undefined;
   /** The response to a request that the interface has found invalid. */
   readonly rejection: Response | undefined;
-  /** Turns {@link hasTenants} on, before the handler has parsed anything. @default the operation stays as it is */
-  decodeWithTenants?(): void;
+  /** Sets {@link hasTenants}, before the handler runs. An operation without it has stored names. */
+  readonly decodeWith?: ((hasTenants: boolean) => void) | undefined;
+  /** The request means something else, or is refused, while tenants are off. @default false */
+  readonly asksForTenants?: boolean;
+  /** The response to it while they are off. */
+  readonly refusalWithoutTenants?: Response | undefined;
+  /** Returns whether a response holds resources until it is sent, so that it must not be dropped. @default none does */
+  isStream?(response: unknown): boolean;
+  /** The operation is repeated after its wait, and does not block again. */
+  hasWaited?: boolean;
   /** What the request asks of this process. Without it, the request is an agent's own, and is not counted. */
   readonly demand?: Demand;
   /** Parses the arguments and does the work. The handler reads the state through `reader`, and waits or streams through `guards`. */

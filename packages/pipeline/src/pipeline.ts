@@ -1,4 +1,5 @@
 import { Fence, LeaderHold, LeaderWatch } from '@tribune/replica';
+import { tenancyOf } from '@tribune/state-store';
 import { GrantedWaits } from './granted-waits';
 import { Guards } from './guards';
 import type { Operation } from './operation';
@@ -10,12 +11,11 @@ import { consistency } from './stages/consistency';
 import { deferredFence } from './stages/deferred-fence';
 import { evaluation, responseCache } from './stages/evaluation';
 import { fairness } from './stages/fairness';
-import { forwarding } from './stages/forwarding';
 import { handler } from './stages/handler';
 import { permission } from './stages/permission';
 import { lateRateLimits, rateLimits } from './stages/rate-limits';
-import { replica } from './stages/replica';
-import { storedRows, storedToken } from './stages/stored-answers';
+import { lateSource, source } from './stages/source';
+import { confirmTenancy, tenancy } from './stages/tenancy';
 import { foreignToken, tokenTenant } from './stages/token';
 
 /** Every request passes these stages in this order, until one of them responds. The package's README explains them. */
@@ -26,16 +26,15 @@ const STAGES = Stages.of<Operation>()
   .add(writers)
   .add(fairness)
   .add(foreignToken)
-  .add(forwarding)
-  .add(storedToken)
+  .add(tenancy)
+  .add(source)
   .add(tokenTenant)
   .add(rateLimits)
   // A write goes from its handler to the leader's admission. A read continues with its query.
   .add(handler)
   .add(lateRateLimits)
   // These choose where the rows come from, and wait until they are current.
-  .add(storedRows)
-  .add(replica)
+  .add(lateSource)
   .add(deferredFence)
   .add(consistency)
   // The token is checked after the fence, and before any cache.
@@ -46,6 +45,7 @@ const STAGES = Stages.of<Operation>()
 export interface Pipeline {
   <Response>(operation: Operation<Response>): Outcome<Response>;
   readonly guards: Guards;
+  readonly confirmTenancy: (operation: Operation) => Promise<void>;
 }
 
 /** Creates the pipeline of one listener. An operation that has nothing to wait for passes it without a promise. */
@@ -57,11 +57,15 @@ export function createPipeline(settings: PipelineSettings): Pipeline {
   const guards = new Guards(waits, clock);
   const run = STAGES({
     ...settings,
+    tenancy: settings.tenancy ?? tenancyOf(view),
     fence,
     status: new SharedStatus(state, view, clock),
     leader: new LeaderWatch(state, view, fence, clock, settings),
     waits,
     guards,
   });
-  return Object.assign(run, { guards }) as Pipeline;
+  return Object.assign(run, {
+    guards,
+    confirmTenancy: (operation: Operation) => confirmTenancy(operation, { fence }),
+  }) as Pipeline;
 }

@@ -26,12 +26,12 @@ interface QueryScope {
   readonly needsServerSettings?: ((tables: ReadTables) => boolean) | undefined;
   /** The query is a watch that takes no subscription in a replica that is half full, which leaves the room to others. */
   readonly yieldsRoom?: boolean | undefined;
+  /** A client agent lacks something for it, whatever rows it has. */
+  readonly isForServers?: boolean | undefined;
 }
 
 /** A query that is evaluated for each caller. */
 export interface DirectQuery<Response> extends QueryScope {
-  /** Its caller also needs it during an outage. Stored rows cannot serve it, so a client agent stores a server's response. */
-  readonly isStoredAsResponse?: boolean;
   /** `tables` has the rows of the tenant, and with `access.isFiltered` only those that the token may read. */
   evaluate(tables: ReadTables, read: GrantedRead): Response | Promise<Response>;
 }
@@ -56,10 +56,6 @@ export interface CachedQuery<Response, Result extends CachedResult = CachedResul
    */
   wait(key: string, read: GrantedRead, result: Result, end: (last: Result) => void): (() => void) | undefined;
   respond(result: Result, read: GrantedRead): Response;
-  /** The caller accepts stored rows up to this age. */
-  readonly storedAgeMsMax: number;
-  /** Identifies a server's stored response to the same request. */
-  readonly storedRequest: string;
   /** Evaluates the query on stored rows, for this caller alone. */
   evaluateStored(
     tables: ReadTables,

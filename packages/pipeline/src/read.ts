@@ -24,7 +24,11 @@ export interface Read {
   /** A read that waits for a subscription asks for its fence meanwhile. */
   fence: AskedFence | undefined;
   freshness: Freshness;
+  /** A server has been asked in vain, so the read takes the agent's rows if there are any. */
+  readonly hasServerFailed?: boolean;
 }
+
+export const isLinearizable = ({ options }: Read): boolean => !options.isLocal && options.consistency !== 'stale';
 
 /** A read that its token may make. Only the stage `permission` produces one. */
 export interface GrantedRead extends Readonly<Omit<Read, 'fence'>> {

@@ -10,6 +10,8 @@ type Contact = Pick<LeaderStatus, 'lastContactMs'> & { readonly leaderAddress?: 
 const REUSE_MS = 100;
 /** If the feed reports a more recent contact than this, its server has a leader, and need not be asked. */
 const IN_CONTACT_MS = 500;
+/** After that, the feed's report serves for this long, with its age added. Clients that compare the sum with a limit allow seconds. */
+const REPORT_MS = 1_000;
 /** A stale read waits this long for the status. It has its rows already, and a silent server is given up only after many seconds. */
 const WAIT_MS = 1_000;
 /** The age without any contact, as in Consul. It is the longest duration that Go's clients and Consul's RPC can hold. */
@@ -29,13 +31,15 @@ export class SharedStatus {
     private readonly clock: Pick<Clock, 'monotonicMs'>,
   ) {}
 
-  /** Returns a status that arrived at most {@link REUSE_MS} ago. Without one, it soon reports that no leader is known. */
+  /** Returns a recent status. Without one, it soon reports that no leader is known. */
   recent(): Contact | Promise<Contact> {
     const { received } = this;
     const { lastProgress: last } = this.view;
-    if (last && last.lastContactMs < IN_CONTACT_MS && this.clock.monotonicMs() - last.atMs < REUSE_MS) return last;
+    const ageMs = last && last.lastContactMs < IN_CONTACT_MS ? this.clock.monotonicMs() - last.atMs : Infinity;
+    if (ageMs < REUSE_MS) return last!;
     const isUsable = received && this.view.disconnectedMs === 0 && this.clock.monotonicMs() < received.untilMs;
     if (isUsable) return received.contact;
+    if (ageMs < REPORT_MS) return { lastContactMs: last!.lastContactMs + Math.ceil(ageMs / REUSE_MS) * REUSE_MS };
     const status = this.get();
     if (!(status instanceof Promise)) return status;
     return this.overdueSinceMs === undefined

@@ -2,8 +2,9 @@ import type { AccessControl } from '@tribune/acl';
 import type { ClientLimits, Fairness } from '@tribune/client-limits';
 import type { Clock, Random } from '@tribune/platform';
 import type { StateApi, Ways } from '@tribune/protocol';
-import type { Fence, LeaderWatch, Permits, StoredAnswers } from '@tribune/replica';
+import type { Fence, LeaderWatch, Permits, StoredAnswers, TenancySwitch } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
+import type { Tenancy } from '@tribune/tenancy';
 import type { GrantedWaits } from './granted-waits';
 import type { Guards } from './guards';
 import type { Outcome } from './outcome';
@@ -25,6 +26,8 @@ export interface PipelineSettings {
   readonly access: AccessControl;
   readonly clock: Clock;
   readonly random: Random;
+  /** @default as the view says */
+  readonly tenancy?: KnownTenancy | undefined;
   /** Only servers count reads. */
   readonly limits?: ClientLimits | undefined;
   /** @default requests never wait for a share */
@@ -45,7 +48,10 @@ export interface PipelineSettings {
   readonly ways?: Ways | undefined;
 }
 
+type KnownTenancy = Tenancy & Partial<Pick<TenancySwitch, 'isKnown' | 'isUndecided' | 'confirm'>>;
+
 export interface Parts extends PipelineSettings {
+  readonly tenancy: KnownTenancy;
   readonly fence: Fence;
   readonly status: SharedStatus;
   readonly leader: LeaderWatch;

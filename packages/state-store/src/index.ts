@@ -138,6 +138,7 @@ export {
 export { Replica } from './view/replica';
 export { isRowOf, topicKey } from './view/topics';
 export { TopicFilter } from './view/topic-filter';
+export { isInstanceOf } from './view/topics';
 export { serviceEntries, topicInstances, topicSnapshot } from './view/topic-snapshot';
 export { isReadOnlyTxn, limitedResults, READ_VERBS, readTxn, TXN_ROWS_MAX, WRITE_RESULTS } from './commands/txn';
 export { forecastTxn } from './commands/txn-forecast';

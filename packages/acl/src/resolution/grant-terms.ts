@@ -38,6 +38,7 @@ export interface DecodedTerms extends Tenancy {
   readonly accessor: string;
   readonly expiresMs: number;
   readonly tenant: Tenant;
+  readonly policies: readonly PolicyText[];
   readonly authorizer: Authorizer;
 }
 
@@ -51,6 +52,7 @@ export function decodeTerms(text: string): DecodedTerms {
     tenantPolicies,
     options,
   } = JSON.parse(text) as EncodedTerms;
-  const authorizer = authorizerOf((tenantPolicies ?? policies)!, options);
-  return { accessor, expiresMs, tenant, authorizer, hasTenants: options.hasTenants ?? false };
+  const own = (tenantPolicies ?? policies)!;
+  const authorizer = authorizerOf(own, options);
+  return { accessor, expiresMs, tenant, policies: own, authorizer, hasTenants: options.hasTenants ?? false };
 }

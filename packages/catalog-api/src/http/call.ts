@@ -21,6 +21,7 @@ import {
 import { announcesBody, inviteBody, type Query } from '@tribune/platform/http';
 import { badRequest, serverError } from '@tribune/platform/http-error';
 import type { KeyLimits, Topic } from '@tribune/protocol';
+import type { Question } from '@tribune/replica';
 import {
   DEFAULT_TENANT,
   inDefaultTenant,
@@ -32,10 +33,12 @@ import {
   type Tenant,
 } from '@tribune/tenancy';
 import { readBody } from './body';
+import { enterpriseRefusal } from './enterprise';
 import { atAgent, needsServers, sharedIn } from './placement';
 import type { Reply } from './reply';
-import { chosenTenant, namedTenant, type NamedTenant } from './request-tenant';
+import { chosenTenant, isOtherTenant, namedTenant, type NamedTenant } from './request-tenant';
 import type { ServedRoute } from './route';
+import { questionOf } from './stored-copy';
 
 /** Without a reason, each abort would create an exception with a stack trace. */
 const CLOSED = new DOMException('This operation was aborted', 'AbortError');
@@ -62,8 +65,7 @@ export interface Decoded {
   /** The token of the request. */
   readonly caller: Caller;
   readonly keyLimits: KeyLimits;
-  /** Whether namespaces and admin partitions are enabled. */
-  readonly hasTenants: boolean;
+  readonly confirmTenancy: (call: Call) => Promise<void>;
   readonly rejection: Reply | undefined;
   /** The datacenter of this agent. */
   readonly here: string;
@@ -79,13 +81,15 @@ export class Call implements Operation<Reply>, Demand {
   readonly layout: JsonLayout;
   readonly caller: Caller;
   readonly keyLimits: KeyLimits;
-  hasTenants: boolean;
+  /** Whether namespaces and admin partitions are enabled. */
+  hasTenants = false;
+  hasWaited = false;
   readonly rejection: Reply | undefined;
   /** A server gets this body if the request is handed over after it has been read. */
   bodyRead: Buffer | undefined;
   /** The read has been failed at its deadline, so a later outcome is dropped. */
   isOverdue = false;
-  /** The topics of the handler's query, once it has one. */
+  /** The topics of the handler's cached query, once it has one. */
   topics: readonly Topic[] | undefined;
   private aborter: AbortController | undefined;
   private ownSubject: string | undefined;
@@ -106,12 +110,35 @@ export class Call implements Operation<Reply>, Demand {
     this.layout = decoded.layout;
     this.caller = decoded.caller;
     this.keyLimits = decoded.keyLimits;
-    this.hasTenants = decoded.hasTenants;
     this.rejection = decoded.rejection;
   }
 
-  decodeWithTenants(): void {
-    this.hasTenants = true;
+  decodeWith(hasTenants: boolean): void {
+    this.hasTenants = hasTenants;
+    this.ownSubject = this.ownTenant = undefined;
+  }
+
+  /** A handler calls this if the body names a tenant while {@link hasTenants} is false, which may then change. */
+  confirmTenancy(): Promise<void> {
+    return this.decoded.confirmTenancy(this);
+  }
+
+  get asksForTenants(): boolean {
+    const { reach, headers, query } = this;
+    if (this.refusalWithoutTenants) return true;
+    return query.size > 0 && (isOtherTenant(namedTenant(reach, headers, query)) || query.get('sameness-group') !== '');
+  }
+
+  get refusalWithoutTenants(): Reply | undefined {
+    return enterpriseRefusal(this.reach, this.headers, this.query);
+  }
+
+  isStream(response: unknown): boolean {
+    return (response as Partial<Reply>).body?.kind === 'stream';
+  }
+
+  get question(): Question | undefined {
+    return questionOf(this);
   }
 
   handle(reader: Reader, guards: Guards): Outcome<Reply> {
@@ -122,7 +149,7 @@ export class Call implements Operation<Reply>, Demand {
 
   /** Sends a query through the rest of the pipeline. */
   read<Response>(query: ReadQuery<Response>, options: ReadOptions): Outcome<Response> {
-    this.topics = query.topics;
+    if (!('evaluate' in query)) this.topics = query.topics;
     return this.reader!(this, query, options);
   }
 
@@ -270,6 +297,7 @@ export class Call implements Operation<Reply>, Demand {
 
   /** The whole body; answers 413 as soon as more than `bytesMax` bytes are announced or have arrived. */
   async body(bytesMax: number, tooLarge?: (bytes: number) => string): Promise<Buffer> {
+    if (this.bodyRead) return this.bodyRead;
     const body = await readBody(this.request, this.response, bytesMax, tooLarge);
     if (this.bodyBytes === 0) this.caller.account?.spendRequestBytes(body.length);
     return (this.bodyRead = body);

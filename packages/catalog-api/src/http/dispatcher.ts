@@ -1,24 +1,16 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { isRepeatable, passedBy } from '@tribune/pipeline/forwarding';
-import {
-  Forward,
-  LEFT_TO_SERVERS,
-  overdue,
-  TO_SERVER,
-  Waiting,
-  type Pipeline,
-  type Deadlines,
-} from '@tribune/pipeline';
+import { Forward, overdue, Waiting, type Pipeline, type Deadlines } from '@tribune/pipeline';
 import { systemClock, type Logger } from '@tribune/platform';
 import { percentDecode, Query } from '@tribune/platform/http';
 import { forwardedKeyLimits, readMessage, type KeyLimits, type ReadMessage, type Sender } from '@tribune/protocol';
-import type { TenancySwitch } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
+import type { Tenancy } from '@tribune/tenancy';
 import { auditedRequest, type AuditLog } from './audit-log';
 import { BrowserRules } from './browser';
 import { Call } from './call';
 import { dropUnreadBody } from './drain';
-import { enterpriseRefusal } from './enterprise';
+import { UNKNOWN_ROUTE } from './enterprise';
 import { errorReply } from './error-reply';
 import type { Forwarder } from './forwarder';
 import { LargeHeads } from './large-heads';
@@ -31,9 +23,7 @@ import { redirect, splitTarget } from './request-target';
 import type { RequestTokens } from './request-tokens';
 import { Responder, type Exchange } from './responder';
 import type { Endpoint, Match, Router } from './router';
-import { acceptsStored } from './stored-copy';
 import { hasDeadline } from './has-deadline';
-import { needsConfirmation } from './tenancy';
 
 export interface DispatcherCollaborators {
   readonly pipeline: Pipeline;
@@ -43,7 +33,7 @@ export interface DispatcherCollaborators {
   readonly metrics: RequestMetrics;
   readonly logger: Logger;
   readonly tokens: RequestTokens;
-  readonly tenancy: Pick<TenancySwitch, 'hasTenants' | 'hadTenants' | 'isKnown' | 'confirm'>;
+  readonly tenancy: Tenancy;
   readonly audit?: AuditLog | undefined;
   readonly senderOf: (request: IncomingMessage) => Sender;
   /** The requests come from other agents, whose key limits apply. @default false */
@@ -91,7 +81,7 @@ export class Dispatcher {
 
   dispatch(request: IncomingMessage, response: ServerResponse): void {
     this.responses.guarded(request, response, () => {
-      if (this.heads.admit(request, response)) this.route(request, response);
+      if (this.heads.admit(request, response)) this.find(request, response);
       else this.responses.plain(request, response, NO_ROOM);
     });
   }
@@ -104,13 +94,6 @@ export class Dispatcher {
 
   private get routes(): Router {
     return this.collaborators.tenancy.hasTenants ? this.router : this.withoutTenants;
-  }
-
-  private route(request: IncomingMessage, response: ServerResponse): void {
-    const { tenancy, tokens } = this.collaborators;
-    if (tenancy.hasTenants || !needsConfirmation(request, tenancy, tokens.access.isEnabled))
-      return this.find(request, response);
-    void tenancy.confirm().then(() => this.responses.guarded(request, response, () => this.find(request, response)));
   }
 
   private find(request: IncomingMessage, response: ServerResponse): void {
@@ -130,7 +113,7 @@ export class Dispatcher {
     if (isRefused) return this.responses.plain(request, response, empty(400));
     // Only unencoded slashes and dots are normalized: an id may contain encoded ones.
     const cleaned = cleanPath(escapedPath);
-    const match = this.routes.find(cleaned);
+    const match = this.match(cleaned, request);
     const target = match.kind === 'slash' ? `${cleaned}/` : cleaned;
     if (target !== escapedPath) return this.responses.plain(request, response, redirect(request, target, rawQuery));
     const page = match.kind === 'found' ? undefined : this.collaborators.site?.answer(request, path);
@@ -143,7 +126,7 @@ export class Dispatcher {
     if (page) return this.responses.plain(request, response, page);
     // As Consul without its web UI, for any method; probes and load balancers request it.
     if (path === '/') return this.responses.plain(request, response, text(200, 'Consul Agent'));
-    if (match.kind !== 'found') return this.responses.plain(request, response, text(404, unknownPath(path)));
+    if (match.kind !== 'found') return this.responses.plain(request, response, unknownPath(path));
     // The agent that has passed a request on has checked it against its own names.
     const refusal = this.collaborators.isForAgents ? undefined : this.browsers.refusal(request);
     if (!refusal) return this.enter(request, response, match, path, rawQuery);
@@ -159,6 +142,13 @@ export class Dispatcher {
       );
   }
 
+  /** This agent may only be behind, so the pipeline decides whether a route of tenants exists. */
+  private match(path: string, { method = 'GET' }: IncomingMessage): Match {
+    const known = this.routes.find(path);
+    const any = known.kind === 'none' ? this.router.find(path) : known;
+    return any.kind === 'found' && any.endpoint.handler(method) ? any : known;
+  }
+
   private enter(
     request: IncomingMessage,
     response: ServerResponse,
@@ -168,7 +158,7 @@ export class Dispatcher {
   ): void {
     const { headers } = request;
     const method = endpoint.methodFor(request);
-    const { tokens, senderOf, audit, tenancy } = this.collaborators;
+    const { tokens, senderOf, audit, pipeline } = this.collaborators;
     const { datacenter: here, primaryDatacenter = here, dev } = this.options;
     const route = endpoint.route(method);
     const given = Query.parse(rawQuery);
@@ -196,12 +186,8 @@ export class Dispatcher {
       end: audit?.begin(auditedRequest(request, path, query), caller),
     };
     if (!given) return this.responses.answer(exchange, text(500, ''));
-    const hasTenants =
-      tenancy.hasTenants ||
-      (tenancy.hadTenants && acceptsStored({ method, query, reach: route.reach, route: route.pattern, tail }));
     const rejection =
       (route.method === method ? undefined : withoutHandler(endpoint, method)) ??
-      (hasTenants ? undefined : enterpriseRefusal(route.reach, headers, query)) ??
       ('problem' in reason ? text(400, `message ${reason.problem}`) : undefined);
     const keyLimits = this.keyLimitsFor(request);
     const decoded = {
@@ -213,7 +199,7 @@ export class Dispatcher {
       layout,
       caller,
       keyLimits,
-      hasTenants,
+      confirmTenancy: pipeline.confirmTenancy,
       rejection,
       here,
     } as const;
@@ -235,7 +221,7 @@ export class Dispatcher {
       this.limit(exchange, call);
       outcome.then(
         (settled) => this.resume(exchange, call, settled),
-        (error: unknown) => this.resumeFailed(exchange, call, error),
+        (error: unknown) => this.refuse(exchange, call, error),
       );
     } catch (error) {
       this.refuse(exchange, call, error);
@@ -256,25 +242,14 @@ export class Dispatcher {
     });
   }
 
-  /** Continues after a wait. A read that was decoded before this agent learned of tenants is decoded again, with its token's. */
+  /** Continues after a wait. */
   private resume(exchange: Exchange, call: Call, outcome: Answering): void {
     if (call.isOverdue) return;
     try {
-      if (this.isOutdated(call) && !('body' in outcome && outcome.body.kind === 'stream'))
-        this.find(call.request, call.response);
-      else this.settle(exchange, call, outcome);
+      this.settle(exchange, call, outcome);
     } catch (error) {
       this.refuse(exchange, call, error);
     }
-  }
-
-  /** The token of such a read may have been refused only because the read was decoded without its tenant. */
-  private resumeFailed(exchange: Exchange, call: Call, error: unknown): void {
-    const { request, response } = call;
-    if (call.isOverdue) return;
-    if (this.isOutdated(call) && call.isRead && !call.isOver)
-      this.responses.guarded(request, response, () => this.find(request, response));
-    else this.refuse(exchange, call, error);
   }
 
   private settle(exchange: Exchange, call: Call, outcome: Answering): void {
@@ -284,7 +259,10 @@ export class Dispatcher {
         : this.forward(exchange, call, outcome);
     this.collaborators.deadlines.end(call.response);
     if (outcome instanceof Waiting) this.wait(exchange, call, outcome);
-    else {
+    else if (outcome === UNKNOWN_ROUTE) {
+      exchange.end?.(String(outcome.status));
+      this.responses.plain(call.request, call.response, outcome);
+    } else {
       const { account } = call.caller;
       account?.spendResponseBytes(encodedLength(outcome));
       this.collaborators.forwarder.keepOwn(call, outcome, this.collaborators.tokens);
@@ -293,27 +271,10 @@ export class Dispatcher {
   }
 
   private wait(exchange: Exchange, call: Call, waiting: Waiting<Reply>): void {
-    const fail = (error: unknown): void => this.refuse(exchange, call, error);
-    waiting.subscribe((outcome) => {
-      try {
-        if (this.isOutdated(call) && !call.isOver) this.readAgain(call);
-        else this.settle(exchange, call, outcome);
-      } catch (error) {
-        fail(error);
-      }
-    }, fail);
-  }
-
-  /** A read is printed by the switch that it was parsed by. Returns whether that has changed since. */
-  private isOutdated(call: Call): boolean {
-    const { tenancy } = this.collaborators;
-    return call.isRead && call.hasTenants !== (tenancy.hasTenants || (tenancy.hadTenants && acceptsStored(call)));
-  }
-
-  /** Decodes a blocking query again, and responds at once. Of repeated parameters, the first one counts. */
-  private readAgain({ request, response, url }: Call): void {
-    request.url = url.replace('?', '?index=0&');
-    this.find(request, response);
+    waiting.subscribe(
+      (outcome) => this.resume(exchange, call, outcome),
+      (error) => this.refuse(exchange, call, error),
+    );
   }
 
   private forwardIfAwaited(exchange: Exchange, call: Call, destination: Forward): void {
@@ -339,12 +300,12 @@ export class Dispatcher {
         end?.(String(status));
       },
       failed: (error) => this.refuse(exchange, call, error),
+      replaced: (outcome) => this.resume(exchange, call, outcome),
     });
   }
 
   private refuse(exchange: Exchange, call: Call, error: unknown): void {
     if (call.isOverdue) return;
-    if (error === LEFT_TO_SERVERS) return this.resume(exchange, call, TO_SERVER);
     this.collaborators.deadlines.end(call.response);
     this.responses.guarded(exchange.request, exchange.response, () =>
       this.responses.answer(exchange, errorReply(error, call, this.collaborators.logger)),
@@ -358,12 +319,12 @@ const CLIENT_HAS_LEFT = empty(500);
 const withoutHandler = ({ allow }: Endpoint, method: string): Reply =>
   method === 'OPTIONS' ? empty(200, ['Allow', allow]) : text(405, `method ${method} not allowed`, ['Allow', allow]);
 
-function unknownPath(path: string): string {
-  if (path.includes('/v1/')) return 'Invalid URL path: not a recognized HTTP API endpoint\n';
+function unknownPath(path: string): Reply {
+  if (path.includes('/v1/')) return UNKNOWN_ROUTE;
   const hint = /^\/ui(\/|$)/.test(path)
     ? 'The web UI needs `ui_config { enabled = true }`, and is at its `content_path`.\n'
     : '';
-  return `Invalid URL path: if attempting to use the HTTP API, ensure the path starts with '/v1/'\n${hint}`;
+  return text(404, `Invalid URL path: if attempting to use the HTTP API, ensure the path starts with '/v1/'\n${hint}`);
 }
 
 /** Node uses the first one and ignores the others. */

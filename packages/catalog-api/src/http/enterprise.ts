@@ -3,6 +3,9 @@ import type { KnownReach } from '@tribune/http-api';
 import type { Query } from '@tribune/platform/http';
 import { text, type Reply } from './reply';
 
+/** As in the community edition, the routes of tenants do not exist. */
+export const UNKNOWN_ROUTE = text(404, 'Invalid URL path: not a recognized HTTP API endpoint\n');
+
 const UNNAMED = [undefined, ''];
 const UNNAMED_OR_DEFAULT = [...UNNAMED, 'default'];
 
@@ -10,10 +13,11 @@ const UNNAMED_OR_DEFAULT = [...UNNAMED, 'default'];
  * Parameters of Consul Enterprise would change the answer. They are refused with the errors of the community edition.
  */
 export function enterpriseRefusal(
-  { tenancy, hasSamenessGroups, acceptsDefaultTenant }: KnownReach,
+  { tenancy, hasSamenessGroups, acceptsDefaultTenant, needsTenants }: KnownReach,
   headers: IncomingHttpHeaders,
   query: Query,
 ): Reply | undefined {
+  if (needsTenants) return UNKNOWN_ROUTE;
   const hasHeader = headers['x-consul-namespace'] !== undefined || headers['x-consul-partition'] !== undefined;
   if ((query.size === 0 && !hasHeader) || tenancy === 'none') return undefined;
   const knowsNamespaces = tenancy === 'namespace';

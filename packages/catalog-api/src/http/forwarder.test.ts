@@ -57,7 +57,7 @@ test.each(['topology', 'meshCalls'])('%s is forwarded until the server has annou
   const call = { query: new Map([['kind', '']]), requiredTail: () => 'db', qualify: String, header: () => undefined };
   const outcomes = [undefined, 'deny'].map((serverIntentionPolicy) => {
     const meshDefault = new MeshDefault({}, { defaultPolicy: 'allow' }, { isPartial: true, serverIntentionPolicy });
-    return new UiController({ serve: () => 'served' }, meshDefault, catalogApiDefaults)[name](call);
+    return new UiController({ serve: (_call, spec) => spec.isForServers }, meshDefault, catalogApiDefaults)[name](call);
   });
-  expect(outcomes).toEqual([TO_SERVER, 'served']);
+  expect(outcomes).toEqual([true, false]);
 });

@@ -1,17 +1,23 @@
 import type { Agent } from 'node:http';
-import { RequestRelay, tokenAbroad, withWanAddresses } from '@tribune/pipeline/forwarding';
+import {
+  RequestRelay,
+  tokenAbroad,
+  withWanAddresses,
+  type AnswerReview,
+  type RelayedRequest,
+} from '@tribune/pipeline/forwarding';
 import { encodeJson } from '@tribune/http-api';
-import { keyOf, type Forward } from '@tribune/pipeline';
+import { keyOf, Stored, type Forward } from '@tribune/pipeline';
 import { STALLED_READER_MS } from '@tribune/platform/http';
 import { areDefaultKeyLimits, keyLimitHeaders } from '@tribune/protocol';
-import type { RequestBudget, StoredAnswers } from '@tribune/replica';
+import type { RequestBudget, ServerResult, StoredAnswers } from '@tribune/replica';
 import { configuredHeaders, standardHeaders } from './agent-headers';
 import type { Call } from './call';
 import { meshDefaultHeaders } from './mesh-default';
 import type { CatalogApiOptions } from './options';
-import type { Reply } from './reply';
+import type { Answering, Reply } from './reply';
 import type { RequestTokens } from './request-tokens';
-import { lacksStoredRows, StoredCopy } from './stored-copy';
+import { decodeResponse, keepOwnResponse, keepResponse, lacksStoredRows, resultOf } from './stored-copy';
 
 export interface ForwarderCollaborators {
   /** Connections to the servers of this datacenter, unless this is one. */
@@ -27,6 +33,8 @@ export interface ForwardListener {
   /** The server has begun to respond. */
   readonly answered: (status: number) => void;
   readonly failed: (error: unknown) => void;
+  /** This agent has an answer of its own, which replaces the server's. */
+  readonly replaced: (outcome: Answering) => void;
 }
 
 const CONSISTENCY_PARAMETERS = ['stale', 'max_stale', 'consistent', 'cached', 'leader'];
@@ -42,33 +50,33 @@ export class Forwarder {
   ) {}
 
   forward(call: Call, destination: Forward, listener: ForwardListener): void {
-    const { budget, stored } = this.collaborators;
-    const copy = stored && StoredCopy.of(stored, call);
-    const allowed = copy?.untilDecided() ?? (isCachedByConsul(call) ? undefined : budget?.take());
-    if (!allowed) return this.send(call, destination, listener, copy);
-    allowed.then(() => call.isOver || this.send(call, destination, listener, copy)).catch(listener.failed);
+    const isCounted = !(destination instanceof Stored) && !isCachedByConsul(call);
+    const allowed = isCounted ? this.collaborators.budget?.take() : undefined;
+    if (!allowed) return this.send(call, destination, listener);
+    allowed.then(() => call.isOver || this.send(call, destination, listener)).catch(listener.failed);
   }
 
   /** Stores a response of this agent like a server's, if no stored rows could repeat it. */
   keepOwn(call: Call, reply: Reply, tokens: RequestTokens): void {
     const { stored } = this.collaborators;
-    if (!stored || stored.hasAcls || stored.outage.isSuspected || !lacksStoredRows(call)) return;
-    StoredCopy.of(stored, call)?.keepOwn({ ...reply, headers: [...standardHeaders(tokens), ...reply.headers] });
+    if (!stored || stored.hasAcls || !lacksStoredRows(call) || !call.question) return;
+    keepOwnResponse(stored, call.question, { ...reply, headers: [...standardHeaders(tokens), ...reply.headers] }, call);
   }
 
-  private send(
-    call: Call,
-    destination: Forward,
-    { answered, failed }: ForwardListener,
-    copy: StoredCopy | undefined,
-  ): void {
+  private send(call: Call, destination: Forward, { answered, failed, replaced }: ForwardListener): void {
     const { servers, agentFor, budget } = this.collaborators;
     const { request, response, caller, reach, layout, keyLimits } = call;
-    const { to, datacenter } = destination;
+    const { to, datacenter, fallback } = destination;
     const translates = datacenter !== '' && reach.hasAddresses && this.options.translatesWanAddresses;
     const target = withStaleLimit(targetAfterWait(call.url, destination), call, this.options.discoveryMaxStaleMs);
     const ofMesh = datacenter === '' && !reach.isDiscovery ? meshDefaultHeaders(this.options) : [];
-    this.relayOver(to === 'server' ? servers! : agentFor(datacenter)!).pass({
+    const give = (answer: unknown): boolean => {
+      if (answer !== undefined && !response.headersSent) replaced(answer as Answering);
+      return answer !== undefined;
+    };
+    const replace = fallback && ((result: ServerResult): Promise<boolean> => fallback.insteadOf(result).then(give));
+    if (fallback) call.onClose(fallback.onOutage(give));
+    const relayed: RelayedRequest = {
       request,
       response,
       target,
@@ -84,11 +92,30 @@ export class Forwarder {
       answered,
       failed: (error) => {
         budget?.countFailure();
-        failed(error);
+        if (replace) void replace('failure').then((isReplaced) => isReplaced || response.headersSent || failed(error));
+        else failed(error);
       },
-      copy,
+      review: this.reviewOf(call, replace),
       rewrite: translates ? (body) => encodeJson(withWanAddresses(JSON.parse(body)), layout) : undefined,
-    });
+    };
+    const relay = this.relayOver(to === 'server' ? servers! : agentFor(datacenter)!);
+    if (destination instanceof Stored) relay.repeat(relayed, decodeResponse(destination));
+    else relay.pass(relayed);
+  }
+
+  private reviewOf(call: Call, replace?: (result: ServerResult) => Promise<boolean>): AnswerReview | undefined {
+    const { stored } = this.collaborators;
+    const question = stored && call.question;
+    if (!question && !replace) return undefined;
+    const { revision } = stored!;
+    return {
+      replace(answer) {
+        const result = resultOf(answer);
+        return result && replace?.(result);
+      },
+      keep: (head, body) =>
+        question && keepResponse(stored!, question, Math.min(revision, stored!.revision), head, body),
+    };
   }
 
   private relayOver(agent: Agent): RequestRelay {

@@ -32,7 +32,7 @@ test.each([
 const WITH_DATACENTER = Object.keys(reaches).filter((name) => reaches[name].dc);
 
 test.each(['dc', 'datacenter'])('no request for an unknown %s reaches its handler', (parameter) => {
-  const { run } = testPipeline(SERVER);
+  const { run } = testPipeline({ ...SERVER, tenancy: { hasTenants: true } });
   for (const name of WITH_DATACENTER.filter((one) => reaches[one].shared !== 'configuration'))
     expect(() => run(httpCall(name, `${parameter}=nowhere`, () => name))).toThrow('No path to datacenter');
 });

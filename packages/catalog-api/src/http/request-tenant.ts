@@ -22,6 +22,9 @@ export function namedTenant({ tenancy }: KnownReach, headers: IncomingHttpHeader
   };
 }
 
+export const isOtherTenant = ({ partition, namespace }: NamedTenant): boolean =>
+  [partition, namespace].some((name) => name && name !== DEFAULT_NAME);
+
 /** Takes each part from the first source that names it. `fallback` is called only if a part is missing. */
 export function chosenTenant(sources: readonly NamedTenant[], fallback: () => Tenant, allowsAny: boolean): Tenant {
   const part = (name: keyof Tenant): string => sources.find((source) => source[name])?.[name] ?? fallback()[name];

@@ -1,8 +1,17 @@
-import { COPIED_BYTES_MAX, type KeptAnswer, type OutageCopy } from '@tribune/pipeline/forwarding';
-import { encodeJson, parseGoDuration } from '@tribune/http-api';
-import { keyOf } from '@tribune/pipeline';
+/** These functions convert between HTTP and the stored answers of a client agent. The pipeline decides when one is given. */
+import { gunzipSync } from 'node:zlib';
+import { REVIEWED_BYTES_MAX, type KeptAnswer } from '@tribune/pipeline/forwarding';
+import { encodeJson, isObject, parseGoDuration } from '@tribune/http-api';
+import { keyOf, type Stored } from '@tribune/pipeline';
 import { ownedBuffer } from '@tribune/platform';
-import { isDiscoveryTopic, noServer, type Forwarded, type Recalled, type StoredAnswers } from '@tribune/replica';
+import {
+  isDiscoveryTopic,
+  type Question,
+  type ServerResult,
+  type ShownRow,
+  type StoredAnswers,
+} from '@tribune/replica';
+import { inPartition, qualify, tenant } from '@tribune/tenancy';
 import { acceptedAgeS } from './cache-control';
 import type { Call } from './call';
 import { acceptsGzip } from './gzip';
@@ -11,16 +20,37 @@ import { encodedLength, type Reply } from './reply';
 const NOT_IN_KEY: ReadonlySet<string> = new Set(['index', 'wait', 'token', 'stale', 'max_stale', 'cached']);
 /** A body of this length is `null`, or an empty list or map. */
 const EMPTY_BYTES_MAX = 'null\n'.length;
-
-type Request = Pick<Call, 'method' | 'query' | 'reach' | 'route' | 'tail'>;
+/** A larger response is not compared with other answers. */
+const COMPARED_BYTES_MAX = 4 << 20;
 
 /** Executing a prepared query counts. */
-const isDiscovery = ({ method, reach, route, tail }: Request): boolean =>
-  method === 'GET' && (reach.isDiscovery || (route === '/v1/query/' && tail.endsWith('/execute')));
+const isDiscovery = ({ isRead, reach, route, tail }: Call): boolean =>
+  isRead && (reach.isDiscovery || (route === '/v1/query/' && tail.endsWith('/execute')));
 
-/** Returns whether a request is for discovery, and accepts an old response. */
-export const acceptsStored = (request: Request): boolean =>
-  isDiscovery(request) && ['stale', 'max_stale', 'cached'].some((name) => request.query.has(name));
+/** Returns undefined for a request that the stored answers do not concern. */
+export function questionOf(call: Call): Question | undefined {
+  const { query } = call;
+  const isCached = call.isRead && query.has('cached');
+  if (!isCached && !isDiscovery(call)) return undefined;
+  const acceptsOld = isCached || query.has('stale') || query.has('max_stale');
+  const maxStaleMs = (parseGoDuration(query.get('max_stale')) || Infinity) / 1e6;
+  return {
+    secret: call.caller.token,
+    // A prepared query can sort by the address of its client, so each client has responses of its own.
+    request: keyOf(
+      call,
+      'client',
+      JSON.stringify([query.canonical(NOT_IN_KEY), acceptsGzip(call.header('accept-encoding'))]),
+    ),
+    isDiscovery: isDiscovery(call),
+    topics: (call.reach.isDiscovery && call.topics?.filter(isDiscoveryTopic)) || [],
+    ageMsMax: acceptsOld ? Math.min(acceptedAgeS(call) * 1000, maxStaleMs) : undefined,
+    isCached,
+    isBlocking: Number(query.get('index')) > 0 && !call.hasWaited,
+    list: call.path,
+    merged: query.has('merge-central-config') ? { connect: call.route.endsWith('/connect/') } : undefined,
+  };
+}
 
 /** Returns whether a read of an agent without ACLs needs rows that are never stored, such as configuration entries. */
 export const lacksStoredRows = (call: Call): boolean =>
@@ -28,138 +58,98 @@ export const lacksStoredRows = (call: Call): boolean =>
     ? call.topics?.every(isDiscoveryTopic) === false
     : call.isRead && call.atAgent === 'withoutAcls';
 
-/** A prepared query can sort by the address of its client, so each client has responses of its own. */
-export const storedRequestOf = (call: Call): string =>
-  keyOf(
-    call,
-    'client',
-    JSON.stringify([call.query.canonical(NOT_IN_KEY), acceptsGzip(call.header('accept-encoding'))]),
-  );
+/** Returns undefined for a response that has what was asked for. */
+export function resultOf({ head: { statusCode = 500 }, body }: KeptAnswer): ServerResult | undefined {
+  if (statusCode >= 500) return 'failure';
+  if (statusCode === 404 || (statusCode === 200 && body.length <= EMPTY_BYTES_MAX)) return 'absence';
+  return statusCode === 200 ? undefined : 'refusal';
+}
 
-/** Connects a request that a client agent passes on with its stored answers. */
-export class StoredCopy implements OutageCopy {
-  readonly isAccepted: boolean;
-  private readonly question: Forwarded;
-  private readonly revision: number;
-  /** It is a discovery request that accepts an old response. */
-  private readonly isDurable: boolean;
+/** Stores what a client gets. The response includes all changes up to `revision`. */
+export function keepResponse(
+  stored: StoredAnswers,
+  question: Question,
+  revision: number,
+  { statusCode, statusMessage, rawHeaders }: KeptAnswer['head'],
+  given?: Buffer,
+): void {
+  if (statusCode === 404) stored.dropResponse(question);
+  if (statusCode !== 200) return;
+  const index = Number(headerIn(rawHeaders, 'x-consul-index') ?? 0);
+  if (!given) return stored.keep(question, { index, isEmpty: false });
+  const body = ownedBuffer(given);
+  const isGzipped = headerIn(rawHeaders, 'content-encoding') === 'gzip';
+  stored.keep(question, {
+    ...{ index, revision, bytes: body.length, isEmpty: body.length <= EMPTY_BYTES_MAX },
+    ...codecOf({ statusCode, statusMessage, rawHeaders }, body, isGzipped, question.topics.length > 0),
+  });
+}
 
-  /** Returns undefined for a request that the stored answers do not concern. Throws if `down_policy` refuses the token. */
-  static of(stored: StoredAnswers, call: Call): StoredCopy | undefined {
-    const isCached = call.isRead && call.query.has('cached');
-    if (isCached) stored.keepToken(call.caller);
-    return isCached || (stored.hasDiscovery && isDiscovery(call)) ? new StoredCopy(stored, call, isCached) : undefined;
-  }
+/** Stores a response that this agent has computed. */
+export function keepOwnResponse(stored: StoredAnswers, question: Question, reply: Reply, { layout }: Call): void {
+  const { status, headers, body } = reply;
+  // No server confirms it now, but it still outdates the stored one.
+  if (stored.outage.isSuspected)
+    return stored.noteGiven(question, Number(headerIn(headers, 'x-consul-index') ?? 0), false);
+  // The result of a prepared query only replaces a stored one, and is not encoded in vain.
+  if (body.kind === 'json' && !question.isCached && !stored.hasResponse(question)) return;
+  const text =
+    body.kind === 'shared' ? body.bytes.bytes : body.kind === 'json' ? encodeJson(body.value, layout) : undefined;
+  const bytes = text !== undefined && encodedLength(reply) <= REVIEWED_BYTES_MAX ? Buffer.from(text) : undefined;
+  const rawHeaders = [...headers, 'Content-Length', String(bytes?.length)];
+  keepResponse(stored, question, stored.revision, { statusCode: status, rawHeaders }, bytes);
+}
 
-  private constructor(
-    private readonly stored: StoredAnswers,
-    private readonly call: Call,
-    /** The copy also replaces a server's error. */
-    private readonly isCached: boolean,
-  ) {
-    const topics = (isDiscovery(call) && call.topics?.filter(isDiscoveryTopic)) || [];
-    const merged = call.query.has('merge-central-config') ? { connect: call.route.endsWith('/connect/') } : undefined;
-    this.question = { secret: call.caller.token, request: storedRequestOf(call), topics, list: call.path, merged };
-    this.revision = stored.revision;
-    this.isDurable = stored.hasDiscovery && acceptsStored(call);
-    // The client of a blocking query would repeat it at once.
-    this.isAccepted = (isCached || this.isDurable) && !(Number(call.query.get('index')) > 0);
-  }
+/** The stored answers keep these functions, so they must not refer to the request. */
+const codecOf = (head: KeptAnswer['head'], body: Buffer, isGzipped: boolean, isOfCatalog: boolean) => ({
+  encode: (): string => JSON.stringify([head, body.toString('base64')]),
+  rows: isOfCatalog ? (): readonly ShownRow[] => rowsOfBody(body, isGzipped) : undefined,
+});
 
-  /** Waits while an outage is only suspected. Rejects if the request could only wait for servers that are known to be away. */
-  untilDecided(): Promise<void> | undefined {
-    const { stored, question } = this;
-    if (!this.isDurable || !stored.outage.isSuspected) return undefined;
-    return stored.areNeeded(question).then((areNeeded) => {
-      if (areNeeded && !this.accepted(stored.recall(question))) throw noServer();
-    });
-  }
-
-  isPreferred(): boolean {
-    const { outage } = this.stored;
-    return this.isCached ? outage.isSuspected : outage.hasBegun;
-  }
-
-  /** A rebuilt cluster lacks everything until its restore, which must not erase the stored response of the former one. */
-  untilAttributed({ head: { statusCode }, body }: KeptAnswer): Promise<void> | undefined {
-    const { stored, question } = this;
-    const isAbsent = statusCode === 404 || (statusCode === 200 && body.length <= EMPTY_BYTES_MAX);
-    return isAbsent && !stored.outage.knowsCluster && stored.hasResponse(question)
-      ? stored.outage.untilClusterIsKnown()
-      : undefined;
-  }
-
-  replaces({ head: { statusCode = 500 }, body }: KeptAnswer): boolean {
-    if (statusCode >= 500) return true;
-    const isLacking = statusCode !== 200 || body.length <= EMPTY_BYTES_MAX;
-    return isLacking && this.isDurable && this.stored.former?.peek(this.question) !== undefined;
-  }
-
-  recall(): ReturnType<OutageCopy['recall']> {
-    const { stored, question } = this;
-    return this.accepted(
-      this.isCached || stored.outage.isSuspected ? stored.peek(question) : stored.former?.peek(question),
+function rowsOfBody(body: Buffer, isGzipped: boolean): readonly ShownRow[] {
+  try {
+    return rowsIn(
+      JSON.parse((isGzipped ? gunzipSync(body, { maxOutputLength: COMPARED_BYTES_MAX }) : body).toString()),
     );
-  }
-
-  keep({ statusCode, statusMessage, rawHeaders }: KeptAnswer['head'], given?: Buffer): void {
-    const { stored, question } = this;
-    if (statusCode === 404 || (statusCode === 200 && !given)) stored.dropResponse(question);
-    const isEmpty = given !== undefined && given.length <= EMPTY_BYTES_MAX;
-    if (statusCode !== 200 || (isEmpty && stored.former?.peek(question))) return;
-    if (!isEmpty) stored.former?.end(question);
-    const index = indexIn(rawHeaders);
-    // An empty list is the response to every name that a client invents, so in the file it only replaces another response.
-    const isVolatile = isEmpty || !(this.isDurable || (stored.hasDiscovery && question.topics.length > 0));
-    stored.noteGiven(question, index, !isVolatile);
-    if (!given || (isVolatile && !this.isCached && !stored.hasResponse(question))) return;
-    const encode = encoder({ statusCode, statusMessage, rawHeaders }, ownedBuffer(given));
-    const revision = Math.max(index, Math.min(this.revision, stored.revision));
-    stored.record(question, { encode, revision, bytes: given.length, isVolatile })?.end();
-  }
-
-  /** Takes a response that this agent has computed. */
-  keepOwn(reply: Reply): void {
-    const { status, headers, body } = reply;
-    // The result of a prepared query only replaces a stored one, and is not encoded in vain.
-    if (body.kind === 'json' && !this.isCached && !this.stored.hasResponse(this.question)) return;
-    const bytes = encodedLength(reply) <= COPIED_BYTES_MAX ? bytesOf(reply, this.call) : undefined;
-    const rawHeaders = [...headers, 'Content-Length', String(bytes?.length)];
-    this.keep({ statusCode: status, rawHeaders }, bytes);
-  }
-
-  private accepted(found: Recalled | undefined): ReturnType<OutageCopy['recall']> {
-    const { call } = this;
-    const limitMs = Math.min(
-      acceptedAgeS(call) * 1000,
-      (parseGoDuration(call.query.get('max_stale')) || Infinity) / 1e6,
-    );
-    if (!this.isAccepted || typeof found?.value !== 'string' || found.ageMs > limitMs) return undefined;
-    return { answer: decode(found.value, found.ageMs), ageS: Math.floor(found.ageMs / 1000) };
+  } catch {
+    return [];
   }
 }
 
-function bytesOf({ body }: Reply, { layout }: Call): Buffer | undefined {
-  if (body.kind === 'shared') return Buffer.from(body.bytes.bytes);
-  return body.kind === 'json' ? Buffer.from(encodeJson(body.value, layout)) : undefined;
+/** Finds the nodes, instances and checks in a response of the catalog or of health. */
+function rowsIn(value: unknown): readonly ShownRow[] {
+  if (Array.isArray(value)) return value.flatMap(rowsIn);
+  if (!isObject(value)) return [];
+  const text = (name: string): string | undefined => (typeof value[name] === 'string' ? value[name] : undefined);
+  const own = tenant(text('Partition'), text('Namespace'));
+  const [node, checkId] = [text('Node'), text('CheckID')];
+  const service = text('Service') ?? (checkId === undefined ? text('ServiceName') : undefined);
+  const state = { address: text('Address'), checkId, serviceId: text('ServiceID'), status: text('Status') };
+  const { Node, Service, Checks, Services } = value;
+  return [
+    ...(node ? [{ node: inPartition(own.partition, node), ...state }] : []),
+    ...(service ? [{ service: qualify(own, service) }] : []),
+    ...rowsIn([Node, Service, Checks, isObject(Services) ? Object.values(Services) : Services]),
+  ];
 }
 
-function indexIn(rawHeaders: readonly string[]): number {
-  const at = rawHeaders.findIndex((name, place) => place % 2 === 0 && name.toLowerCase() === 'x-consul-index');
-  return at < 0 ? 0 : Number(rawHeaders[at + 1]);
+function headerIn(rawHeaders: readonly string[], name: string): string | undefined {
+  const at = rawHeaders.findIndex((one, place) => place % 2 === 0 && one.toLowerCase() === name);
+  return at < 0 ? undefined : rawHeaders[at + 1];
 }
 
-const encoder = (head: KeptAnswer['head'], body: Buffer) => (): string =>
-  JSON.stringify([head, body.toString('base64')]);
+const REPLACED: ReadonlySet<string> = new Set(['x-cache', 'age', 'date']);
 
-function decode(text: string, ageMs: number): KeptAnswer {
+/** Returns a stored response as a cache hit. */
+export function decodeResponse({ text, ageMs }: Stored): KeptAnswer {
   const [head, body] = JSON.parse(text) as [KeptAnswer['head'], string];
   const current = new Map([
     ['x-consul-knownleader', 'false'],
     ['x-consul-lastcontact', String(Math.round(ageMs))],
   ]);
-  const rawHeaders = head.rawHeaders.map(
-    (one, at, all) => (at % 2 === 1 && current.get(all[at - 1]!.toLowerCase())) || one,
-  );
+  const kept = head.rawHeaders
+    .map((one, at, all) => (at % 2 === 1 && current.get(all[at - 1]!.toLowerCase())) || one)
+    .filter((_, at, all) => !REPLACED.has(all[at - (at % 2)]!.toLowerCase()));
+  const rawHeaders = [...kept, 'X-Cache', 'HIT', 'Age', String(Math.floor(ageMs / 1000))];
   return { head: { ...head, rawHeaders }, body: Buffer.from(body, 'base64') };
 }

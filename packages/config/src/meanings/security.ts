@@ -10,7 +10,7 @@ export const securityTopics: readonly Topic[] = [
       'acl.down_policy':
         'What a client agent does with a token while no server responds: `extend-cache` and `async-cache` use its last known permissions, `allow` and `deny` decide for all. It also applies to a [secondary without its primary](../guides/datacenters.md#revocation).',
       'acl.token_ttl':
-        "How long at most a client agent caches a token's permissions for `/v1/agent`, and a secondary [trusts its copies](../guides/datacenters.md#revocation).",
+        "How long a client agent without news from a leader trusts a token's permissions for `/v1/agent`, and a secondary [trusts its copies](../guides/datacenters.md#revocation).",
       'acl.policy_ttl': 'Takes the place of `acl.token_ttl` for the copies of a secondary, if it is shorter.',
       'acl.role_ttl': 'The same, unless it is zero.',
       'acl.enable_key_list_policy': 'Requires the `list` permission, not only `read`, to list a prefix.',

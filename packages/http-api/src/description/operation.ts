@@ -16,6 +16,18 @@ export interface Reach {
    * @default 'datacenter'
    */
   readonly answeredBy?: 'agent' | 'datacenter' | 'servers';
+  /**
+   * How a client agent can serve an operation of the datacenter without passing it on. The handler may then read nothing but the topics
+   * of its query.
+   *
+   * - `replica`: from the topics that it has a permit for
+   * - `withoutAcls`: the same, but only without ACLs. Such reads then work during an outage, and count for no rate limit
+   * - `proposal`: it proposes the write to the leader itself
+   * @default it passes the request on to a server
+   */
+  readonly atAgent?: 'replica' | 'withoutAcls' | 'proposal';
+  /** Whether the response says if tenants are enabled, by which programs choose their features once. */
+  readonly namesEdition?: boolean;
   /** Whether `?dc=` asks another datacenter. @default unless only this agent answers */
   readonly dc?: boolean;
   /**

@@ -1,7 +1,10 @@
 import type { Method, Operation, Reach } from './operation';
 
 /** Who answers, with all defaults. */
-export interface KnownReach extends Required<Omit<Reach, 'shared' | 'sharedPast' | 'limitedAs' | 'standsFor'>> {
+export interface KnownReach extends Required<
+  Omit<Reach, 'atAgent' | 'shared' | 'sharedPast' | 'limitedAs' | 'standsFor'>
+> {
+  readonly atAgent: Reach['atAgent'];
   readonly shared: Reach['shared'];
   readonly sharedPast: Reach['sharedPast'];
   readonly limitedAs: Reach['limitedAs'];
@@ -15,6 +18,8 @@ export function reachOf(method: Method, operation: Operation): KnownReach {
   const { answeredBy = 'datacenter', query = [] } = operation;
   return {
     answeredBy,
+    atAgent: operation.atAgent,
+    namesEdition: operation.namesEdition ?? false,
     dc: operation.dc ?? answeredBy !== 'agent',
     shared: operation.shared,
     sharedPast: operation.sharedPast,

@@ -155,6 +155,7 @@ const metrics = schema.titled(
 
 const process = operations(PROCESS, {
   'GET /v1/agent/self': {
+    namesEdition: true,
     summary: 'Configuration, member, coordinate and statistics of this agent',
     needs: ['agent:read'],
     answer: json(
@@ -198,6 +199,7 @@ const process = operations(PROCESS, {
     ),
   },
   'GET /v1/agent/version': {
+    namesEdition: true,
     summary: 'The version of the agent',
     answer: json(object({ SHA: string, BuildDate: string, HumanVersion: string, FIPS: string })),
   },

@@ -44,6 +44,7 @@ export const catalog = operations(COMMON, {
     answer: json(schema.list(schema.string)),
   },
   'GET /v1/catalog/nodes': {
+    atAgent: 'replica',
     tenancy: 'partition',
     hasAddresses: true,
     summary: 'All nodes',
@@ -61,12 +62,14 @@ export const catalog = operations(COMMON, {
     ),
   },
   'GET /v1/catalog/services': {
+    atAgent: 'replica',
     summary: 'Names of all services, each with its tags',
     needs: ['node:read', 'service:read'],
     query: [...READ, 'node-meta', 'filter'],
     answer: json(schema.map(schema.list(schema.string))),
   },
   'GET /v1/catalog/service/{service}': {
+    atAgent: 'replica',
     hasPeers: true,
     hasAddresses: true,
     summary: 'The instances of a service',
@@ -75,6 +78,7 @@ export const catalog = operations(COMMON, {
     answer: json(schema.list(serviceNodeRecord.printedSchema())),
   },
   'GET /v1/catalog/connect/{service}': {
+    atAgent: 'replica',
     hasPeers: true,
     hasAddresses: true,
     summary: 'The instances through which a service is reached in the mesh, whatever their tags',
@@ -83,6 +87,7 @@ export const catalog = operations(COMMON, {
     answer: json(schema.list(serviceNodeRecord.printedSchema())),
   },
   'GET /v1/catalog/node/{node}': {
+    atAgent: 'replica',
     hasAddresses: true,
     summary: 'A node and its service instances, by their ids',
     needs: ['node:read', 'service:read'],
@@ -90,6 +95,7 @@ export const catalog = operations(COMMON, {
     answer: json(ofNode(schema.map(instanceRecord.printedSchema()))),
   },
   'GET /v1/catalog/node-services/{node}': {
+    atAgent: 'replica',
     hasAnyNamespace: true,
     hasAddresses: true,
     summary: 'A node and its service instances, as a list',
@@ -98,6 +104,7 @@ export const catalog = operations(COMMON, {
     answer: json(ofNode(schema.list(instanceRecord.printedSchema()))),
   },
   'GET /v1/catalog/gateway-services/{gateway}': {
+    atAgent: 'withoutAcls',
     summary: 'The services behind a gateway',
     needs: ['service:read'],
     query: READ,

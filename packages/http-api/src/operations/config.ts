@@ -35,6 +35,7 @@ const entries = operations({
     answer: json(schema.boolean),
   },
   'GET /v1/config/{kind}': {
+    atAgent: 'withoutAcls',
     hasAnyNamespace: true,
     limitedAs: 'ConfigEntry',
     sharedPast: 'configuration',
@@ -45,6 +46,7 @@ const entries = operations({
     answer: json(schema.list(entry)),
   },
   'GET /v1/config/{kind}/{name}': {
+    atAgent: 'withoutAcls',
     hasAnyNamespace: true,
     limitedAs: 'ConfigEntry',
     sharedPast: 'configuration',
@@ -83,12 +85,14 @@ const entries = operations({
     answer: jsonByParameter(schema.object({}), { cas: schema.boolean }),
   },
   'GET /v1/discovery-chain/{service}': {
+    atAgent: 'withoutAcls',
     limitedAs: 'DiscoveryChain',
     summary: 'How requests for a service find its instances',
     needs: ['service:read'],
     ...chain,
   },
   'POST /v1/discovery-chain/{service}': {
+    atAgent: 'withoutAcls',
     limitedAs: 'DiscoveryChain',
     hasHistory: false,
     summary: 'The same with other settings than those stored',
@@ -97,6 +101,7 @@ const entries = operations({
     ...chain,
   },
   'GET /v1/exported-services': {
+    atAgent: 'withoutAcls',
     acceptsDefaultTenant: true,
     dc: false,
     summary: 'Services that other clusters can use',
@@ -105,6 +110,7 @@ const entries = operations({
     answer: json(schema.list(exported)),
   },
   'GET /v1/imported-services': {
+    atAgent: 'withoutAcls',
     acceptsDefaultTenant: true,
     dc: false,
     summary: 'Services that other clusters let this one use',
@@ -123,6 +129,7 @@ const entries = operations({
 
 const intentions = operations({
   'GET /v1/connect/intentions': {
+    atAgent: 'withoutAcls',
     hasAnyNamespace: true,
     limitedAs: 'Intention',
     summary: 'All intentions: which services may connect to which',
@@ -131,6 +138,7 @@ const intentions = operations({
     answer: json(schema.list(intention)),
   },
   'GET /v1/connect/intentions/match': {
+    atAgent: 'withoutAcls',
     limitedAs: 'Intention',
     summary: 'The intentions that apply to services, by their names',
     needs: ['intention:read'],
@@ -142,6 +150,7 @@ const intentions = operations({
     answer: json(schema.map(schema.nullable(schema.list(intention)))),
   },
   'GET /v1/connect/intentions/check': {
+    atAgent: 'withoutAcls',
     limitedAs: 'Intention',
     summary: 'Whether a service may connect to another',
     needs: ['service:read'],
@@ -151,6 +160,7 @@ const intentions = operations({
     ),
   },
   'GET /v1/connect/intentions/exact': {
+    atAgent: 'withoutAcls',
     limitedAs: 'Intention',
     summary: 'The intention for a source and a destination',
     needs: ['intention:read'],
@@ -181,6 +191,7 @@ const intentions = operations({
     answer: id,
   },
   'GET /v1/connect/intentions/{id}': {
+    atAgent: 'withoutAcls',
     acceptsDefaultTenant: true,
     limitedAs: 'Intention',
     summary: 'The intention with an id',

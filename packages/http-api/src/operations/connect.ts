@@ -55,6 +55,7 @@ const configuration = schema.object(
 
 export const connect = operations({
   'GET /v1/connect/ca/roots': {
+    atAgent: 'replica',
     limitedAs: 'ConnectCA',
     tenancy: 'none',
     summary: 'The certificates that services of the mesh trust',
@@ -62,6 +63,7 @@ export const connect = operations({
     answer: { ...roots, 'application/pem-certificate-chain': schema.string },
   },
   'GET /v1/agent/connect/ca/roots': {
+    atAgent: 'replica',
     limitedAs: 'none',
     tenancy: 'none',
     summary: 'The same, from the cache of the agent',
@@ -78,6 +80,7 @@ export const connect = operations({
     answer: leaf,
   },
   'GET /v1/connect/ca/configuration': {
+    atAgent: 'withoutAcls',
     limitedAs: 'ConnectCA',
     tenancy: 'none',
     summary: 'The configuration of the certificate authority (CA)',
@@ -111,6 +114,7 @@ export const connect = operations({
     ),
   },
   'GET /v1/connect/rejections': {
+    atAgent: 'withoutAcls',
     summary: 'What Envoy proxies have rejected of their configuration, and why',
     needs: ['node:read', 'service:read'],
     query: READ,
@@ -128,6 +132,7 @@ export const connect = operations({
     ),
   },
   'POST /v1/agent/connect/authorize': {
+    atAgent: 'replica',
     limitedAs: 'none',
     hasHistory: false,
     summary: 'Whether a client with this certificate may connect to a service',

@@ -34,12 +34,14 @@ export const coordinate = operations(COMMON, {
     ),
   },
   'GET /v1/coordinate/nodes': {
+    atAgent: 'withoutAcls',
     tenancy: 'partition',
     summary: 'Network coordinates of all nodes',
     needs: ['node:read'],
     ...ROWS,
   },
   'GET /v1/coordinate/node/{node}': {
+    atAgent: 'withoutAcls',
     tenancy: 'partition',
     summary: 'Network coordinates of a node',
     needs: ['node:read'],

@@ -91,6 +91,7 @@ const COMMON = { limitedAs: 'Health', isDiscovery: true } as const;
 
 export const health = operations(COMMON, {
   'GET /v1/health/service/{service}': {
+    atAgent: 'replica',
     ...INSTANCES,
     summary: 'The instances of a service, with their checks',
     needs: ['node:read', 'service:read'],
@@ -122,17 +123,20 @@ export const health = operations(COMMON, {
     answer: text,
   },
   'GET /v1/health/connect/{service}': {
+    atAgent: 'replica',
     summary: 'The instances through which a service is reached in the mesh, with their checks, whatever their tags',
     needs: ['node:read', 'service:read'],
     ...INSTANCES,
     query: [...INSTANCES.query, ...SAMENESS_GROUP],
   },
   'GET /v1/health/ingress/{service}': {
+    atAgent: 'withoutAcls',
     summary: 'The instances of the ingress gateways that lead to a service, with their checks',
     needs: ['node:read', 'service:read'],
     ...INSTANCES,
   },
   'GET /v1/health/node/{node}': {
+    atAgent: 'replica',
     hasAnyNamespace: true,
     summary: 'The checks of a node',
     needs: ['node:read', 'service:read'],
@@ -140,12 +144,14 @@ export const health = operations(COMMON, {
     answer: checks,
   },
   'GET /v1/health/checks/{service}': {
+    atAgent: 'replica',
     summary: 'The checks of all instances of a service',
     needs: ['node:read', 'service:read'],
     query: [...READ, 'node-meta', 'near', 'filter'],
     answer: checks,
   },
   'GET /v1/health/state/{state}': {
+    atAgent: 'replica',
     hasAnyNamespace: true,
     summary: 'All checks with a status: `passing`, `warning`, `critical` or `any`',
     needs: ['node:read', 'service:read'],

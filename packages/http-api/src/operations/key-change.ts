@@ -54,18 +54,21 @@ const state = json(
 
 export const keyChange = operations({
   'GET /v1/key-changes': {
+    atAgent: 'withoutAcls',
     summary: 'Changes of keys that wait for approval, or that only some clients have',
     needs: ['key:read'],
     query: [...READ, parameter('prefix', 'Only keys that begin like this')],
     answer: json(schema.list(change)),
   },
   'GET /v1/key-change/nodes/{key}': {
+    atAgent: 'withoutAcls',
     summary: 'The nodes whose clients have the canary value of a key, or will get it after the approval',
     needs: ['key:read', 'node:read'],
     query: READ,
     answer: json(schema.list(schema.string)),
   },
   'GET /v1/key-rules/{key}': {
+    atAgent: 'withoutAcls',
     summary: 'The rules that apply to a key',
     needs: ['key:read'],
     query: READ,

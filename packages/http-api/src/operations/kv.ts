@@ -12,6 +12,7 @@ const COMMON = { limitedAs: 'KV' } as const;
 /** Slashes in keys need no escape, though OpenAPI clients send one. */
 export const kv = operations(COMMON, {
   'GET /v1/kv/{key}': {
+    atAgent: 'replica',
     hasWatchers: true,
     refusesWithoutIndex: true,
     hasAnyNamespace: true,
@@ -51,6 +52,7 @@ export const kv = operations(COMMON, {
     others: { 404: { description: 'No such key' }, 410: { description: 'The journal no longer has that revision' } },
   },
   'PUT /v1/kv/{key}': {
+    atAgent: 'proposal',
     summary: 'Writes a value; false if a condition does not hold',
     needs: ['key:write'],
     query: [
@@ -81,6 +83,7 @@ export const kv = operations(COMMON, {
     others: { 409: { description: 'The keys have changed, or a session holds the key' } },
   },
   'DELETE /v1/kv/{key}': {
+    atAgent: 'proposal',
     summary: 'Deletes a key, or all that begin with it',
     needs: ['key:write'],
     query: [

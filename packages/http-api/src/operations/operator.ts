@@ -167,6 +167,7 @@ const upgrade = object(
 
 const autopilot = operations(COMMON, {
   'GET /v1/operator/autopilot/configuration': {
+    atAgent: 'withoutAcls',
     summary: 'How dead servers are replaced, and which servers vote',
     needs: ['operator:read'],
     query: CONSISTENCY,
@@ -279,12 +280,14 @@ const featureGate = object({
 
 const features = operations(COMMON, {
   'GET /v1/operator/features': {
+    atAgent: 'withoutAcls',
     summary: 'Switches for features that change what existing configuration does',
     needs: ['operator:read'],
     query: READ,
     answer: json(list(featureGate)),
   },
   'GET /v1/operator/feature/{name}': {
+    atAgent: 'withoutAcls',
     summary: 'One of them',
     needs: ['operator:read'],
     query: READ,
@@ -505,12 +508,14 @@ const others = operations(COMMON, {
     ),
   },
   'GET /v1/operator/segment': {
+    atAgent: 'withoutAcls',
     summary: 'The network segments; the default one has an empty name',
     needs: ['operator:read'],
     query: ['dc'],
     answer: json(list(string)),
   },
   'GET /v1/operator/usage': {
+    atAgent: 'withoutAcls',
     dc: false,
     tenancy: 'namespace',
     summary: 'Numbers of nodes, services and instances, by datacenter',

@@ -57,6 +57,7 @@ export const override = operations(COMMON, {
     answer,
   },
   'GET /v1/catalog/overrides/{node}': {
+    atAgent: 'withoutAcls',
     summary: 'What is set for a node and the service instances on it',
     needs: ['node:read'],
     query: READ,

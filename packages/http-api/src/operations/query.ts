@@ -11,6 +11,7 @@ const COMMON = { limitedAs: 'PreparedQuery', tenancy: 'none' } as const;
 
 export const query = operations(COMMON, {
   'GET /v1/query': {
+    atAgent: 'withoutAcls',
     summary: 'All prepared queries',
     needs: ['query:read'],
     query: READ,
@@ -24,6 +25,7 @@ export const query = operations(COMMON, {
     answer: json(schema.object({ ID: schema.string })),
   },
   'GET /v1/query/{id}': {
+    atAgent: 'withoutAcls',
     hasAddresses: true,
     summary: 'A prepared query',
     needs: ['query:read'],
@@ -31,6 +33,7 @@ export const query = operations(COMMON, {
     answer: json(schema.list(queryRecord)),
   },
   'GET /v1/query/{name}/execute': {
+    atAgent: 'withoutAcls',
     hasAddresses: true,
     summary: 'The instances that a prepared query finds, by its name or id',
     needs: ['node:read', 'service:read'],
@@ -56,6 +59,7 @@ export const query = operations(COMMON, {
     ),
   },
   'GET /v1/query/{name}/explain': {
+    atAgent: 'withoutAcls',
     hasAddresses: true,
     summary: 'The query that a name leads to, with templates filled in',
     needs: ['query:read'],

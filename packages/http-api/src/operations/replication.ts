@@ -49,6 +49,7 @@ export const replication = operations(COMMON, {
     answer: json(schema.list(schema.string)),
   },
   'GET /v1/internal/federation-states': {
+    atAgent: 'withoutAcls',
     acceptsDefaultTenant: true,
     summary: 'Where the mesh gateways of all datacenters are, and since when that is known',
     needs: ['operator:read'],
@@ -56,6 +57,7 @@ export const replication = operations(COMMON, {
     answer: json(schema.list(federationState)),
   },
   'GET /v1/internal/federation-state/{datacenter}': {
+    atAgent: 'withoutAcls',
     acceptsDefaultTenant: true,
     summary: 'The same for one datacenter',
     needs: ['operator:read'],
@@ -63,6 +65,7 @@ export const replication = operations(COMMON, {
     answer: json(schema.object({ State: federationState })),
   },
   'GET /v1/internal/federation-states/mesh-gateways': {
+    atAgent: 'withoutAcls',
     acceptsDefaultTenant: true,
     summary: 'The mesh gateways by datacenter: all with `operator:read`, otherwise those that the token may read',
     needs: 'varies',

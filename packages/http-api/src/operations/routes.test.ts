@@ -13,6 +13,7 @@ function lineOf([name, operation]) {
   const reach = reachOf(method, operation);
   const { answeredBy, dc, tenancy, shared, sharedPast, askedOfServers } = reach;
   const further = Object.entries(reach).flatMap(([fact, value]) => (value === true && fact !== 'dc' ? [fact] : []));
+  if (reach.atAgent) further.push(`atAgent=${reach.atAgent}`);
   if (shared) further.push(`shared=${shared}`);
   if (sharedPast) further.push(`sharedPast=${sharedPast}`);
   if (askedOfServers.length > 0) further.push(`askedOfServers=${askedOfServers}`);

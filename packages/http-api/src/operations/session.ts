@@ -29,6 +29,7 @@ export const session = operations(COMMON, {
     answer: json(schema.boolean),
   },
   'PUT /v1/session/renew/{id}': {
+    atAgent: 'proposal',
     isRenewal: true,
     hasHistory: false,
     summary: 'Extends a session by its TTL',
@@ -37,11 +38,13 @@ export const session = operations(COMMON, {
     answer: json(schema.list(sessionRecord.printedSchema())),
   },
   'GET /v1/session/info/{id}': {
+    atAgent: 'withoutAcls',
     summary: 'A session; an empty list if there is none',
     needs: ['session:read'],
     ...SESSIONS,
   },
   'GET /v1/session/node/{node}': {
+    atAgent: 'withoutAcls',
     summary: 'The sessions of a node',
     needs: ['session:read'],
     hasAnyNamespace: true,
@@ -65,5 +68,11 @@ export const session = operations(COMMON, {
     query: CONSISTENCY,
     answer: locks,
   },
-  'GET /v1/session/list': { summary: 'All sessions', needs: ['session:read'], hasAnyNamespace: true, ...SESSIONS },
+  'GET /v1/session/list': {
+    atAgent: 'withoutAcls',
+    summary: 'All sessions',
+    needs: ['session:read'],
+    hasAnyNamespace: true,
+    ...SESSIONS,
+  },
 });

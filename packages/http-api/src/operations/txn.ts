@@ -30,6 +30,7 @@ const COMMON = { tenancy: 'none' } as const;
 
 export const txn = operations(COMMON, {
   'PUT /v1/txn': {
+    atAgent: 'proposal',
     limitedAs: 'Txn',
     summary: 'Applies operations on keys and the catalog: all, or none',
     needs: 'varies',

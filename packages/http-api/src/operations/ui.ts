@@ -62,6 +62,7 @@ const COMMON = { limitedAs: 'Internal' } as const;
 /** What Consul's web UI reads. It may change with each release of Consul. */
 export const ui = operations(COMMON, {
   'GET /v1/internal/ui/services': {
+    atAgent: 'withoutAcls',
     hasAnyNamespace: true,
     hasPeers: true,
     summary: 'Summaries of all services',
@@ -77,6 +78,7 @@ export const ui = operations(COMMON, {
     ),
   },
   'GET /v1/internal/ui/nodes': {
+    atAgent: 'withoutAcls',
     hasAnyNamespace: true,
     summary: 'All nodes with their service instances and checks',
     needs: ['node:read', 'service:read'],
@@ -84,6 +86,7 @@ export const ui = operations(COMMON, {
     answer: json(list(nodeInfoRecord.printedSchema())),
   },
   'GET /v1/internal/ui/node/{node}': {
+    atAgent: 'withoutAcls',
     hasAnyNamespace: true,
     summary: 'A node with its service instances and checks',
     needs: ['node:read', 'service:read'],
@@ -92,6 +95,7 @@ export const ui = operations(COMMON, {
     others: { 404: { description: 'No such node' } },
   },
   'GET /v1/internal/ui/catalog-overview': {
+    atAgent: 'withoutAcls',
     tenancy: 'none',
     summary: 'Numbers of healthy nodes, instances and checks',
     needs: ['operator:read'],
@@ -99,6 +103,7 @@ export const ui = operations(COMMON, {
     answer: json(object({ Nodes: counts, Services: counts, Checks: counts })),
   },
   'GET /v1/internal/ui/service-topology/{service}': {
+    atAgent: 'withoutAcls',
     summary: 'The services that a service connects to, and those that connect to it',
     needs: ['node:read', 'service:read'],
     query: [...READ, required(parameter('kind', 'The kind of the service; empty for a plain one'))],
@@ -113,6 +118,7 @@ export const ui = operations(COMMON, {
     ),
   },
   'GET /v1/internal/ui/mesh-calls': {
+    atAgent: 'withoutAcls',
     hasAnyNamespace: true,
     summary: 'All calls between services of the datacenter that proxies, gateways or intentions name',
     needs: ['intention:read', 'node:read', 'service:read'],
@@ -146,18 +152,21 @@ export const ui = operations(COMMON, {
     ),
   },
   'GET /v1/internal/ui/gateway-services-nodes/{gateway}': {
+    atAgent: 'withoutAcls',
     summary: 'Summaries of the services behind a gateway',
     needs: ['node:read', 'service:read'],
     query: READ,
     answer: json(list(object(summary, KIND))),
   },
   'GET /v1/internal/ui/gateway-intentions/{gateway}': {
+    atAgent: 'withoutAcls',
     summary: 'The intentions for the services behind a gateway',
     needs: ['service:read'],
     query: READ,
     answer: json(list(schema.titled('Intention', schema.record('Intention')))),
   },
   'GET /v1/internal/ui/exported-services': {
+    atAgent: 'withoutAcls',
     summary: 'The services that a peer can use',
     needs: ['service:read'],
     query: [...READ, required(parameter('peer', 'The name of the peer'))],

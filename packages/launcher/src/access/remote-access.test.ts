@@ -1,3 +1,4 @@
+import { setImmediate } from 'node:timers/promises';
 import { unknownToken } from '@tribune/acl';
 import { loadConfig, parseFlags, type AgentConfig } from '@tribune/config';
 import { testMachine } from '@tribune/config/testing';
@@ -21,6 +22,7 @@ class World {
   isCutOff = false;
   heardMs = -Infinity;
   stored;
+  terms;
   followed = () => undefined;
   follow = async (): Promise<{ isCurrent: boolean } | undefined> => undefined;
   answer: () => KnownToken = () => World.token('key "a" { policy = "read" }');
@@ -32,7 +34,10 @@ class World {
     };
     this.access = new RemoteAccess(configOf(...config), {
       ask,
-      follow: () => this.follow(),
+      follow: async () => {
+        const followed = await this.follow();
+        return followed && Object.assign(followed, { decoded: this.terms ?? this.answer() });
+      },
       lacksLeader: () => this.lacksLeader,
       isCutOff: () => this.isCutOff,
       heardMs: () => this.heardMs,
@@ -202,4 +207,17 @@ test('an agent that is cut off uses an outdated token without a wait, and asks f
   expect(access.resolve('secret')).toBe(known);
   isCutOff = false;
   expect(access.resolve('secret')).toBeInstanceOf(Promise);
+});
+
+test('a followed token does not expire while the feed hears from a leader, and has the permissions that the feed has sent', async () => {
+  const world = new World('extend-cache');
+  world.follow = async () => ({ isCurrent: true });
+  world.terms = World.token('key "b" { policy = "read" }');
+  expect(await world.reads('a')).toBe(true);
+  await setImmediate();
+  world.clock.advance(600_000);
+  world.heardMs = world.clock.monotonicMs();
+  expect([await world.reads('a'), await world.reads('b'), world.questions]).toEqual([false, true, 1]);
+  world.clock.advance(30_000);
+  expect([await world.reads('a'), world.questions]).toEqual([true, 2]);
 });

@@ -24,6 +24,9 @@ export interface KnownToken {
   readonly policies: readonly PolicyText[];
 }
 
+/** A token that is current until a server reports its change. */
+type FollowedToken = Pick<Grant, 'isCurrent'> & { readonly decoded: KnownToken };
+
 /** The servers have no access control (yet): every token may do everything. */
 export const NOT_CONTROLLED = 'not controlled';
 
@@ -35,7 +38,7 @@ export interface RemoteAccessCollaborators {
   /** Returns whether the agent's server has had no leader for some seconds. @default never */
   readonly lacksLeader?: () => boolean;
   /** Subscribes to the token: the result is current until it changes, or undefined if no server reports that. @default none does */
-  readonly follow?: (secret: string) => Promise<Pick<Grant, 'isCurrent'> | undefined>;
+  readonly follow?: (secret: string) => Promise<FollowedToken | undefined>;
   /** Returns the permissions of a token that the agent already follows, such as a proxy's. @default none */
   readonly followed?: (secret: string) => Grant | undefined;
   /** Returns the stored permissions of a token, which are forgotten when a server reports a change. @default none */
@@ -51,6 +54,7 @@ export interface RemoteAccessCollaborators {
 }
 
 interface KnownGrant extends Grant {
+  isReplaced: boolean;
   readonly hasExpired: boolean;
   /** The agent has been subscribed to the token ever since, and no server has reported a change. */
   readonly isUnchanged: boolean;
@@ -67,8 +71,8 @@ const TOKENS_MAX = 4_096;
 const POLICY_BYTES_MAX = 16 << 20;
 
 /**
- * The permissions of tokens on a client agent, which has no tokens of its own. It asks a server, and caches the response until the
- * token changes, but no longer than `token_ttl`.
+ * The permissions of tokens on a client agent, which has no tokens of its own. It asks a server once, and then follows the token on
+ * its feed. Permissions count for `token_ttl` after the answer, or after the feed has last heard from a leader.
  */
 export class RemoteAccess implements AccessControl {
   readonly isEnabled = true;
@@ -139,9 +143,7 @@ export class RemoteAccess implements AccessControl {
       if (token === NOT_CONTROLLED) return UNLIMITED_GRANT;
       // A new token can belong to a tenant that has replaced the one that the replica still shows.
       if (!isDefaultTenant(token.tenant) && !this.known.has(secret)) await this.collaborators.catchUp?.();
-      const grant = this.grantOf(secret, token);
-      this.known.set(secret, grant, this.chargeFor(secret, token));
-      return grant;
+      return this.follow(secret, this.keep(secret, token));
     } catch (error) {
       if (error instanceof AccessError) {
         this.known.delete(secret);
@@ -151,6 +153,23 @@ export class RemoteAccess implements AccessControl {
       this.collaborators.logger.warn('no server tells about a token', { reason: messageOf(error), downPolicy });
       return this.withoutServers(secret);
     }
+  }
+
+  private keep(secret: string, token: KnownToken, followed?: FollowedToken): KnownGrant {
+    const grant = this.grantOf(secret, token, followed);
+    this.known.set(secret, grant, this.chargeFor(secret, token));
+    return grant;
+  }
+
+  /** The request does not wait for this. The feed's own permissions replace the answer, because they can have changed in between. */
+  private follow(secret: string, asked: KnownGrant): KnownGrant {
+    const adopt = (followed: FollowedToken | undefined): void => {
+      if (!followed || this.known.get(secret) !== asked) return;
+      asked.isReplaced = true;
+      this.keep(secret, followed.decoded, followed);
+    };
+    this.collaborators.follow?.(secret).then(adopt, () => undefined);
+    return asked;
   }
 
   private chargeFor(secret: string, { policies }: KnownToken): number {
@@ -181,23 +200,24 @@ export class RemoteAccess implements AccessControl {
     return { accessor: '', authorizer: this.authorizer([], policy), isCurrent: false, tenant, isTenantUnknown };
   }
 
-  private grantOf(secret: string, { accessor, expiresMs, tenant, hasTenants, policies }: KnownToken): KnownGrant {
-    const { clock, follow, noteLacks } = this.collaborators;
-    const untilMs = clock.monotonicMs() + this.config.tokenTtlMs;
-    let followed: Pick<Grant, 'isCurrent'> | undefined;
-    // The request does not wait for this, and `token_ttl` covers a failure.
-    follow?.(secret).then(
-      (given) => (followed = given),
-      () => undefined,
-    );
+  private grantOf(secret: string, token: KnownToken, followed: FollowedToken | undefined): KnownGrant {
+    const { accessor, expiresMs, tenant, hasTenants, policies } = token;
+    const { clock, heardMs, noteLacks } = this.collaborators;
+    const { tokenTtlMs } = this.config;
+    const untilMs = clock.monotonicMs() + tokenTtlMs;
+    const isConfirmed = (nowMs: number): boolean =>
+      followed
+        ? followed.isCurrent && (nowMs < untilMs || nowMs < (heardMs?.() ?? -Infinity) + tokenTtlMs)
+        : nowMs < untilMs;
     return {
+      isReplaced: false,
       accessor,
       tenant,
       hasTenants,
       authorizer: this.authorizer(policies, this.defaultPolicy),
       noteLacks: (lacks) => noteLacks?.(secret, lacks),
       get isCurrent() {
-        return clock.monotonicMs() < untilMs && !this.hasExpired && followed?.isCurrent !== false;
+        return !this.isReplaced && isConfirmed(clock.monotonicMs()) && !this.hasExpired;
       },
       get isUnchanged() {
         return followed?.isCurrent === true;

@@ -1,18 +1,12 @@
-import type { Clock } from '@tribune/platform';
 import { INSTANCE_IDS, type CatalogApi, type ReadOptions } from '@tribune/protocol';
 import type { StoredAnswers } from '@tribune/replica';
 import { serviceHealth } from '@tribune/state-store';
 import { StoredSource } from './stored-source';
 
 /** The catalog for a client agent's DNS. While no server responds, it gives the stored answers, and fails at once without one. */
-export function storedCatalog(
-  catalog: CatalogApi,
-  token: () => string,
-  stored: StoredAnswers | undefined,
-  clock: Clock,
-): CatalogApi {
+export function storedCatalog(catalog: CatalogApi, token: () => string, stored: StoredAnswers | undefined): CatalogApi {
   if (!stored?.hasDiscovery) return catalog;
-  const source = new StoredSource(stored, token, clock);
+  const source = new StoredSource(stored, token);
   const ask = <T>(options: ReadOptions | undefined, key: readonly unknown[], read: () => Promise<T>): Promise<T> =>
     options?.consistency === 'linearizable' ? read() : source.ask(key, read);
   const methods: Partial<CatalogApi> = {

@@ -1,5 +1,5 @@
 import { AccessError, VisibleTables } from '@tribune/acl';
-import { messageOf, sleep, type Clock } from '@tribune/platform';
+import { messageOf } from '@tribune/platform';
 import {
   ApiError,
   WatchedItems,
@@ -9,7 +9,14 @@ import {
   type WatchEvent,
   type WatchOptions,
 } from '@tribune/protocol';
-import type { Forwarded, Recalled, Recording, StoredAnswers } from '@tribune/replica';
+import {
+  ReplicaError,
+  type Question,
+  type Recalled,
+  type Recording,
+  type ShownRow,
+  type StoredAnswers,
+} from '@tribune/replica';
 import { memoryOf, type ReadTables } from '@tribune/state-store';
 
 /** No server has this history, so a watch that moves to one starts with a snapshot there. */
@@ -18,8 +25,6 @@ const HISTORY = 'stored';
 const REPLICA = 'replica';
 /** A watch of a stored answer looks at the wall clock again after this time, since timers stand still in a suspension. */
 const RECHECK_MS = 30_000;
-/** A new cluster is asked this often whether it has an answer of its own. */
-const FORMER_RECHECK_MS = 1_000;
 /** Without a reason, each abort would create an exception with a stack trace. */
 const INTERRUPTED = new Error('the watch begins again');
 
@@ -27,45 +32,51 @@ interface Watched<Item, Key> extends ItemsDescription<Item, Key> {
   /** The topic of this datacenter that has the items. */
   readonly topic: Topic | undefined;
   readonly itemsOf: (tables: ReadTables) => readonly Item[];
-  readonly rowsOf: (item: Item) => readonly { readonly modifyIndex: number }[];
+  readonly rowsOf: (item: Item) => readonly (ShownRow & { readonly modifyIndex: number })[];
 }
 
 /** One attempt of a watch. Its caller opens the next one when it ends. */
 interface Attempt<Item, Key> {
   readonly watched: Watched<Item, Key>;
-  readonly question: Forwarded;
+  readonly question: Question;
   readonly signal: AbortSignal;
 }
 
 const unanswerable = (reason = 'no server responds, and no answer is stored'): ApiError =>
   new ApiError({ code: 'UNAVAILABLE', isFinal: true }, reason);
 
-/** Gives DNS the answers of servers and stores them, or gives it the stored ones. */
+/** The caller has followed the servers until now, and has nothing older than the stored answer. */
+const KEPT = Symbol();
+
+/** Converts between DNS's calls of the catalog and the stored answers. Their rule decides when one is given. */
 export class StoredSource {
   constructor(
     private readonly stored: StoredAnswers,
     private readonly token: () => string,
-    private readonly clock: Clock,
   ) {}
 
   async ask<T>(request: readonly unknown[], send: () => Promise<T>): Promise<T> {
     const { stored } = this;
-    const question = { secret: this.token(), request: JSON.stringify(request), topics: [] };
-    const parsed = (found: Recalled | undefined, otherwise?: unknown): T => {
-      if (!found) throw otherwise ?? unanswerable();
-      return JSON.parse(found.value as string) as T;
-    };
-    if (stored.outage.isSuspected && (await stored.areNeeded(question))) return parsed(stored.recall(question));
+    const { rule } = stored;
+    const question = this.questionOf(JSON.stringify(request), undefined);
+    const parsed = ({ value }: Recalled): T => JSON.parse(value as string) as T;
+    const first = rule.isInDoubt ? await this.choose<never>(question, () => undefined) : undefined;
+    if (first) return parsed(first);
     try {
       const result = await send();
-      const former = isEmpty(result) ? stored.former?.peek(question) : undefined;
+      const former = isEmpty(result) ? await rule.insteadOf(question, 'absence') : undefined;
       if (former) return parsed(former);
-      if (!isEmpty(result)) stored.former?.end(question);
-      if (!isEmpty(result) || stored.hasResponse(question))
-        stored.record(question, { encode: () => JSON.stringify(result), revision: 0, bytes: memoryOf(result) })?.end();
+      stored.keep(question, {
+        index: 0,
+        isEmpty: isEmpty(result),
+        encode: () => JSON.stringify(result),
+        bytes: memoryOf(result),
+      });
       return result;
     } catch (error) {
-      return parsed(stored.outage.isSuspected ? stored.peek(question) : stored.former?.peek(question), error);
+      const found = await rule.insteadOf(question, 'failure');
+      if (!found) throw error;
+      return parsed(found);
     }
   }
 
@@ -75,8 +86,7 @@ export class StoredSource {
     watched: Watched<Item, Key>,
   ): Watch<WatchEvent<Item, Key>> {
     const { stored } = this;
-    const { name: request, topic } = watched;
-    const question = { secret: this.token(), request, topics: topic ? [topic] : [], takesRows: true };
+    const question = this.questionOf(watched.name, watched.topic);
     const interruption = new AbortController();
     const interrupt = (): void => interruption.abort(INTERRUPTED);
     const attempt = { watched, question, signal: interruption.signal };
@@ -84,8 +94,7 @@ export class StoredSource {
     signal.addEventListener('abort', interrupt);
     const unfollow = stored.follow(interrupt);
     try {
-      if (stored.outage.isSuspected && (await stored.areNeeded(question))) yield* this.duringOutage(attempt, from);
-      else if (!attempt.signal.aborted) yield* stored.former ? this.beforeRestore(attempt) : this.recorded(attempt);
+      yield* this.attempt(attempt, Boolean(from.fromRevision) && from.history !== HISTORY);
     } catch (error) {
       // After any other error, the caller would keep a stored answer that has expired.
       throw from.history === HISTORY && !stored.peek(question) && !attempt.signal.aborted
@@ -97,39 +106,34 @@ export class StoredSource {
     }
   }
 
-  private async *duringOutage<Item, Key>(
-    { watched, question, signal }: Attempt<Item, Key>,
-    from: WatchOptions,
-  ): Watch<WatchEvent<Item, Key>> {
-    const { stored } = this;
-    // A caller that has followed the servers until now has nothing older than the stored answer.
-    if (from.fromRevision && from.history !== HISTORY && stored.isLiveUsable)
-      return await stored.outage.over(RECHECK_MS, signal);
-    const found = this.recall(question);
-    if (!found) throw unanswerable();
-    yield snapshotOf(found, watched);
-    await stored.outage.over(Math.min(found.validMs, RECHECK_MS), signal);
-  }
-
-  /** Nothing tells whether the new cluster reaches another datacenter, other than an attempt. */
-  private async *beforeRestore<Item, Key>(attempt: Attempt<Item, Key>): Watch<WatchEvent<Item, Key>> {
-    const { stored } = this;
+  private async *attempt<Item, Key>(attempt: Attempt<Item, Key>, hasItems: boolean): Watch<WatchEvent<Item, Key>> {
+    const { rule } = this.stored;
     const { watched, question, signal } = attempt;
-    let found = watched.topic && (await stored.former?.find(question));
+    let chosen = rule.isInDoubt
+      ? await this.choose<typeof KEPT>(question, (isOutage) => (isOutage && hasItems ? KEPT : undefined))
+      : undefined;
     try {
-      if (!found) return yield* this.recorded(attempt);
+      if (!chosen) return yield* this.recorded(attempt);
     } catch (error) {
-      found = stored.former?.peek(question);
-      if (!found) throw error;
+      // Nothing tells whether a new cluster reaches another datacenter, other than an attempt.
+      chosen = await rule.insteadOf(question, 'refusal');
+      if (!chosen) throw error;
     }
-    yield snapshotOf(found, watched);
-    await sleep(this.clock, FORMER_RECHECK_MS, signal);
+    if (chosen !== KEPT) yield snapshotOf(chosen, watched);
+    await rule.stays(question, Math.min(chosen === KEPT ? Infinity : chosen.validMs, RECHECK_MS), signal);
   }
 
-  private recall(question: Forwarded): Recalled | undefined {
+  private questionOf(request: string, topic: Topic | undefined): Question {
+    const topics = topic ? [topic] : [];
+    return { secret: this.token(), request, isDiscovery: true, topics, ageMsMax: Infinity, takesRows: true };
+  }
+
+  /** A refusal is final, so that the gateway drops what it has. */
+  private async choose<Live>(question: Question, live: (isOutage: boolean) => Live | undefined) {
     try {
-      return this.stored.recall(question);
+      return await this.stored.rule.choose(question, live);
     } catch (error) {
+      if (error instanceof ReplicaError) throw unanswerable();
       throw error instanceof AccessError ? unanswerable(error.message) : error;
     }
   }
@@ -151,7 +155,11 @@ export class StoredSource {
         items?.apply(event);
         if (items && (recording || !items.isEmpty || stored.peek(question))) {
           stored.noteGiven(question, this.indexOf(event, attempt), true);
-          recording ??= stored.record(question, { encode: () => JSON.stringify(items!.current()), revision: 0 });
+          recording ??= stored.record(question, {
+            encode: () => JSON.stringify(items!.current()),
+            rows: watched.topic && (() => items!.current().flatMap(watched.rowsOf)),
+            revision: 0,
+          });
           recording?.changed(event.revision);
         }
         yield event;

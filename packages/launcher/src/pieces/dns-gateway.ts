@@ -56,13 +56,12 @@ export function dnsGatewayPiece(
             route: 'query',
             requests,
           }),
-        catalog: catalogForDns((token) => storedCatalog(catalogFor(token), token, stored, ports.clock), tokens),
+        catalog: catalogForDns((token) => storedCatalog(catalogFor(token), token, stored), tokens),
         catalogFor: (token) =>
           storedCatalog(
             api().catalogFor(() => token),
             () => token,
             stored,
-            ports.clock,
           ),
       })),
     (one) => one.readiness(),

@@ -27,6 +27,7 @@ export function ownPublicApi(
     access: data.access ?? clients.access,
     servers: clients.publicApi,
     permits: clients.permits,
+    stored: clients.stored,
     findToken: mode === 'server' && primaryDatacenter !== datacenter ? findToken : undefined,
   });
 }

@@ -1,4 +1,4 @@
-import type { Forwarded, Recording, StoredAnswers } from '@tribune/replica';
+import type { Question, Recording, StoredAnswers } from '@tribune/replica';
 import { AppliedResources, resourcesIn, type DeltaRequest, type DeltaResponse } from '@tribune/xds/relay';
 
 /** Keeps what a proxy has acknowledged among the agent's stored answers. It has private keys, so it never reaches their file. */
@@ -8,7 +8,7 @@ export class KeptConfiguration {
 
   constructor(
     private readonly stored: StoredAnswers,
-    private readonly question: Forwarded,
+    private readonly question: Question,
   ) {
     this.applied = new AppliedResources(() => {
       const found = stored.peek(question);

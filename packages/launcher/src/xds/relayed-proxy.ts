@@ -1,6 +1,6 @@
 import { messageOf, sleep, type Clock } from '@tribune/platform';
 import { RpcStatus, type OfferedStream } from '@tribune/protocol';
-import type { FeedView, Forwarded, Recalled, StoredAnswers } from '@tribune/replica';
+import type { FeedView, Question, Recalled, StoredAnswers } from '@tribune/replica';
 import {
   DeltaStream,
   nodeNameOf,
@@ -29,7 +29,7 @@ const RECONNECT: Status = { code: RpcStatus.UNAVAILABLE, details: 'the stored co
 /** The stream of one Envoy at a client agent. A server answers it, or during an outage the agent does, with what the proxy had last. */
 export class RelayedProxy {
   private readonly ended = new AbortController();
-  private question: Forwarded | undefined;
+  private question: Question | undefined;
   private server: { readonly call: ReturnType<OfferedStream['forward']>; readonly kept: KeptConfiguration } | undefined;
   private fromStore: DeltaStream | undefined;
   /** The requests before the first response. Afterwards the stream cannot change its source. */
@@ -54,7 +54,13 @@ export class RelayedProxy {
     const wire = envoyMethod().requestDeserialize(bytes);
     if (!this.question) {
       const proxy = wire.node && [wire.node.id, nodeNameOf(wire.node), tenantInNode(wire.node)];
-      this.connect({ secret: this.envoy.token, request: `xds ${JSON.stringify(proxy)}`, topics: [] });
+      this.connect({
+        secret: this.envoy.token,
+        request: `xds ${JSON.stringify(proxy)}`,
+        topics: [],
+        isDiscovery: false,
+        ageMsMax: Infinity,
+      });
     }
     const request = requestFromWire(wire);
     if (request && this.unanswered && this.unanswered.push(request) > UNANSWERED_MAX) this.unanswered = undefined;
@@ -64,7 +70,7 @@ export class RelayedProxy {
     if (!this.server.call.write(passed)) this.envoy.call.pause();
   }
 
-  private connect(question: Forwarded): void {
+  private connect(question: Question): void {
     this.question = question;
     void this.watch(question);
     if (this.serveDuringOutage(question)) return;
@@ -90,7 +96,7 @@ export class RelayedProxy {
   }
 
   /** A server without a leader can issue no certificate, and that of a rebuilt datacenter knows no token until the restore. */
-  private async lost(question: Forwarded, status: Status): Promise<void> {
+  private async lost(question: Question, status: Status): Promise<void> {
     const { stored } = this;
     const isDenied = status.code === RpcStatus.PERMISSION_DENIED;
     if (isDenied) this.server?.kept.drop();
@@ -98,12 +104,12 @@ export class RelayedProxy {
     if (isDenied || !this.unanswered || !stored.peek(question)) return this.fail(status);
     const lacksLeader = this.view.isUnconfirmed && status.code !== RpcStatus.UNAUTHENTICATED;
     const found =
-      (await stored.areNeeded(question)) || lacksLeader ? stored.peek(question) : stored.former?.peek(question);
+      (await stored.rule.isOutage(question)) || lacksLeader ? stored.peek(question) : stored.former?.peek(question);
     if (!this.fromStore && !this.serve(found)) this.fail(status);
   }
 
   /** A server can also be silent in an outage. As soon as one is reachable, Envoy must reconnect to try it. */
-  private async watch(question: Forwarded): Promise<void> {
+  private async watch(question: Question): Promise<void> {
     const { stored, clock } = this;
     const { signal } = this.ended;
     while (!signal.aborted) {
@@ -111,7 +117,7 @@ export class RelayedProxy {
       await (wasServing && stored.outage.isSuspected
         ? stored.outage.over(CHECK_MS, signal)
         : sleep(clock, CHECK_MS, signal));
-      if (wasServing && !((await stored.areNeeded(question)) && stored.peek(question))) return this.fail(RECONNECT);
+      if (wasServing && !((await stored.rule.isOutage(question)) && stored.peek(question))) return this.fail(RECONNECT);
       const isNew = this.unanswered?.every(({ initialVersions }) => initialVersions.size === 0);
       if (isNew && this.view.isUnconfirmed) this.serve(stored.peek(question));
       else if (this.unanswered) this.serveDuringOutage(question);
@@ -119,7 +125,7 @@ export class RelayedProxy {
     }
   }
 
-  private serveDuringOutage(question: Forwarded): boolean {
+  private serveDuringOutage(question: Question): boolean {
     return this.stored.outage.hasBegun && this.serve(this.stored.peek(question));
   }
 

@@ -1,12 +1,12 @@
 import type { Agent, IncomingMessage, ServerResponse } from 'node:http';
-import { every, foregroundClock, messageOf, type Timer } from '@tribune/platform';
+import { foregroundClock, messageOf, type Timer } from '@tribune/platform';
 import { announcesBody, endBody, headerText, headerValue, inviteBody } from '@tribune/platform/http';
 import { serverError, type HttpError } from '@tribune/platform/http-error';
 import { localityText, type Locality } from '@tribune/model';
 import { KEY_LIMITS_HEADER, type Sender, type StreamedResponse } from '@tribune/protocol';
+import { REVIEWED_BYTES_MAX, type AnswerReview, type KeptAnswer } from './answer-review';
 import { askServer, connectionLost, isRepeatable, type Question } from './ask-server';
 import { senderHeaders } from './origin';
-import { COPIED_BYTES_MAX, recalled, type KeptAnswer, type OutageCopy } from './outage-copy';
 import { bodyOf, SharedQuestions } from './shared-questions';
 
 export interface RelayedRequest {
@@ -33,8 +33,8 @@ export interface RelayedRequest {
   readonly failed: (error: HttpError) => void;
   /** Changes the JSON of a successful answer. @default the answer is passed on as it is */
   readonly rewrite?: ((body: string) => string) | undefined;
-  /** @default a failure of the servers is passed on */
-  readonly copy?: OutageCopy | undefined;
+  /** @default every answer is passed on */
+  readonly review?: AnswerReview | undefined;
 }
 
 export interface RequestRelayOptions {
@@ -54,8 +54,6 @@ const COUNTED_MAX = 16;
 
 /** A longer body is passed on while it arrives. Bytes. */
 const SHORT_BYTES_MAX = 65_536;
-
-const OUTAGE_CHECK_MS = 250;
 
 /** A longer answer cannot be rewritten. Bytes. */
 const REWRITTEN_BYTES_MAX = 64 << 20;
@@ -93,30 +91,12 @@ export class RequestRelay {
     this.shared = new SharedQuestions(options.agent);
   }
 
+  /** Sends an earlier answer to the request's client, without asking a server. */
+  repeat(relayed: RelayedRequest, answer: KeptAnswer): void {
+    if (!relayed.response.closed) sending(relayed, () => this.giveWhole(relayed, answer));
+  }
+
   pass(relayed: RelayedRequest): void {
-    const { copy, failed } = relayed;
-    if (!copy?.isAccepted) return this.send(relayed);
-    if (copy.isPreferred() && this.giveCopy(relayed)) return;
-    this.giveCopyOnceAway(relayed, copy);
-    this.send({ ...relayed, failed: (error) => (this.giveCopy(relayed) ? undefined : failed(error)) });
-  }
-
-  /** The agent notices silent servers long before a request to them has timed out. */
-  private giveCopyOnceAway(relayed: RelayedRequest, copy: OutageCopy): void {
-    if (relayed.response.closed) return;
-    const timer = every(foregroundClock, OUTAGE_CHECK_MS, () => copy.isPreferred() && this.giveCopy(relayed));
-    relayed.response.once('close', () => timer.cancel());
-  }
-
-  /** False if there is none. */
-  private giveCopy(relayed: RelayedRequest): boolean {
-    if (relayed.response.headersSent) return true;
-    const answer = recalled(relayed.copy);
-    if (answer && !relayed.response.closed) sending(relayed, () => this.giveWhole(relayed, answer));
-    return answer !== undefined;
-  }
-
-  private send(relayed: RelayedRequest): void {
     const { request, response, failed } = relayed;
     if (request.headers.expect !== undefined) inviteBody(request, response);
     else if (!relayed.body && hasShortBody(request)) return this.sendWithBody(relayed);
@@ -138,7 +118,7 @@ export class RequestRelay {
     relayed.request.once('end', () => {
       const body = Buffer.concat(chunks);
       relayed.hasRead?.(body);
-      sending(relayed, () => this.send({ ...relayed, body }));
+      sending(relayed, () => this.pass({ ...relayed, body }));
     });
   }
 
@@ -179,9 +159,10 @@ export class RequestRelay {
       answeredWhole: (answer) => this.give(relayed, answer),
       answered: (answer) => {
         if (rewrite) return void this.rewritten(relayed, answer);
-        const isShort = Number(answer.headers['content-length']) <= (relayed.copy ? COPIED_BYTES_MAX : SHORT_BYTES_MAX);
+        const isShort =
+          Number(answer.headers['content-length']) <= (relayed.review ? REVIEWED_BYTES_MAX : SHORT_BYTES_MAX);
         if (isShort && question.method !== 'HEAD') return this.whole(relayed, question, answer, isRepeated);
-        relayed.copy?.keep(answer);
+        relayed.review?.keep(answer);
         sending(relayed, () => this.stream(relayed, answer));
       },
       failed: (error) => (response.closed ? undefined : failed(error)),
@@ -210,15 +191,13 @@ export class RequestRelay {
 
   /** Sends an answer that has arrived completely. */
   private give(relayed: RelayedRequest, answer: KeptAnswer): void {
-    const attributed = relayed.copy?.untilAttributed(answer);
-    if (attributed) void attributed.then(() => this.giveBest(relayed, answer));
-    else this.giveBest(relayed, answer);
-  }
-
-  private giveBest(relayed: RelayedRequest, answer: KeptAnswer): void {
-    if (relayed.copy?.replaces(answer) && this.giveCopy(relayed)) return;
-    relayed.copy?.keep(answer.head, answer.body);
-    if (!relayed.response.closed) sending(relayed, () => this.giveWhole(relayed, answer));
+    const passOn = (): void => {
+      relayed.review?.keep(answer.head, answer.body);
+      this.repeat(relayed, answer);
+    };
+    const replaced = relayed.review?.replace(answer);
+    if (replaced) void replaced.then((isReplaced) => isReplaced || passOn());
+    else passOn();
   }
 
   private giveWhole({ response, answered, rewrite }: RelayedRequest, { head, body }: KeptAnswer): void {
@@ -259,7 +238,7 @@ export class RequestRelay {
 
 /** An answer that cannot be sent is an error for its client only: the events of a connection have nobody else who would catch it. */
 function sending({ response, failed }: RelayedRequest, send: () => void): void {
-  // The client may have got the outage copy meanwhile.
+  // The client may have got a stored answer meanwhile.
   if (response.headersSent) return;
   try {
     send();

@@ -2,7 +2,7 @@ import type { Agent } from 'node:http';
 import { readLimited, systemClock } from '@tribune/platform';
 import type { HttpError } from '@tribune/platform/http-error';
 import { askServer, type Question } from './ask-server';
-import type { KeptAnswer } from './outage-copy';
+import type { KeptAnswer } from './answer-review';
 
 export interface Waiter {
   answered(answer: KeptAnswer): void;

@@ -1,7 +1,7 @@
 import { noLeader } from '@tribune/replica';
 import { BriefFence } from '../brief-fence';
 import { chain } from '../chain';
-import type { Read } from '../read';
+import { isLinearizable, type Read } from '../read';
 import { freshnessOf } from '../shared-status';
 import type { Parts, Stage } from '../stage';
 
@@ -20,8 +20,6 @@ export const consistency: Stage<Read> = (parts, next) => {
     return current ? current.then(() => next(read)) : next(read);
   };
 };
-
-export const isLinearizable = ({ options }: Read): boolean => !options.isLocal && options.consistency !== 'stale';
 
 /** A query without topics reads no rows, so an operator can still ask for the Raft configuration through any agent. */
 const isOutdatedFor = ({ query, operation }: Read, { view }: Parts): boolean =>

@@ -9,7 +9,7 @@ export const handler: Stage<Operation, Read> = ({ guards }, next) => {
     next({
       operation,
       query,
-      options,
+      options: operation.hasWaited ? { ...options, index: 0 } : options,
       reader,
       permit: undefined,
       fence: undefined,

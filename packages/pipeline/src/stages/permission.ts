@@ -3,8 +3,8 @@ import { hasStaged, type ReadTables } from '@tribune/state-store';
 import { chain } from '../chain';
 import { TO_SERVER } from '../outcome';
 import type { GrantedRead, Read } from '../read';
+import { isLeftToServers } from '../replica-read';
 import type { Stage } from '../stage';
-import { isLeftToServers } from './replica';
 
 /** Checks the token. The fence has brought every change of it, and of the rate limits, that was committed before the request began. */
 export const permission: Stage<Read, GrantedRead> =

@@ -1,5 +1,4 @@
 import { NO_ACCESS_CONTROL, unknownToken, UNLIMITED_GRANT, type AccessControl, type Grant } from '@tribune/acl';
-import { Fence } from '@tribune/replica';
 import { Caller } from '../caller';
 import type { Operation } from '../operation';
 import { TO_SERVER } from '../outcome';
@@ -74,31 +73,3 @@ test.each([
   const stage = tokenTenant({ view: {} } as unknown as Parts, () => 'handled here');
   expect(await stage({ caller, hasTenants: true, ...request, reach: {} } as Operation)).toBe(expected);
 });
-
-test.each([
-  ['has no tenants', { isWithoutTenants: true }, false, 'at once'],
-  ['has tenants', {}, true, 'with tenants'],
-  ['does not tell', {}, false, 'after the load'],
-])(
-  'a write outlasts the wait for its token while a large state loads, if the cluster %s',
-  async (_, says, isOn, expected) => {
-    let isLoaded = false;
-    const later = () => new Promise((resolve) => setTimeout(resolve, 5));
-    const view = {
-      tables: { entries: { get: () => (isLoaded && isOn ? {} : undefined) } },
-      withTopics: (_topics, run) => run(),
-      atLeast: () =>
-        later()
-          .then(later)
-          .then(() => (isLoaded = true)),
-    };
-    const state = { readFence: () => ({ kind: 'confirmed', revision: 9, ...says }) };
-    const fence = new Fence(state as never, view as never, { answer: async (ask) => ask() } as never);
-    const resolve = () => (isLoaded ? grantOf('own') : later().then(() => Promise.reject(new Error('no leader'))));
-    const caller = new Caller('secret', { ...NO_ACCESS_CONTROL, resolve }, { node: '', address: '', message: '' });
-    const reach = { tenancy: 'none', limitedAs: 'Txn' };
-    const operation = { caller, reach, hasTenants: false, decodeWithTenants: () => (operation.hasTenants = true) };
-    const handle = () => (caller.tenant === SHOP ? 'with tenants' : isLoaded ? 'after the load' : 'at once');
-    expect(await tokenTenant({ view, fence } as unknown as Parts, handle)(operation as never)).toBe(expected);
-  },
-);

@@ -121,6 +121,8 @@ export interface QueryResult {
   readonly datacenter: string;
   /** Other datacenters and peers that were asked, because there was no healthy instance. */
   readonly failovers: number;
+  /** The same instances are selected until the prepared queries or the service change after this index. */
+  readonly selectionIndex?: number;
 }
 
 export interface QueryResponse extends Revisioned<QueryResult | undefined> {

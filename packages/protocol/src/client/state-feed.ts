@@ -12,12 +12,15 @@ import type { ServerLink } from '../link/server-link';
 
 /** Servers send at least every 5 s on a feed; after three missed messages the connection is considered dead. */
 const SILENCE_MS = 15_000;
+/** A server gets this long to accept the connection, if there is another one. A machine without power does not refuse it. */
+const CONNECT_MS = 3_000;
 
 /** The feed of one server over gRPC. HTTP/2 flow control limits a server that sends faster than events are read. */
 export class GrpcFeedStream implements FeedStream {
   private readonly call: ReturnType<Connection['stub']['feed']>;
   private watchdog: Timer | undefined;
   private lastMessageMs: number;
+  private hasMessage = false;
   private closed = false;
   private hasHeaders = false;
 
@@ -47,7 +50,7 @@ export class GrpcFeedStream implements FeedStream {
     });
     this.call.on('error', () => undefined); // The iterator throws it; without a listener it would end the process.
     this.lastMessageMs = link.clock.monotonicMs();
-    this.watch();
+    this.watch(server.isReady || !link.hasAlternative ? SILENCE_MS + ports.patienceMs : CONNECT_MS + ports.patienceMs);
     if (signal.aborted) this.close();
     signal.addEventListener('abort', this.close);
   }
@@ -74,6 +77,7 @@ export class GrpcFeedStream implements FeedStream {
     try {
       for await (const message of this.call) {
         this.lastMessageMs = this.ports.link.clock.monotonicMs();
+        this.hasMessage = true;
         const event = feedEventFromWire(message as Received<StateProto['FeedEvent']>);
         yield event;
         if (event.kind === 'progress' && !this.closed)
@@ -108,11 +112,12 @@ export class GrpcFeedStream implements FeedStream {
     this.ports.signal.removeEventListener('abort', this.close);
   }
 
-  private watch(): void {
-    const limitMs = SILENCE_MS + this.ports.patienceMs;
-    this.watchdog = this.ports.link.clock.setTimer(limitMs, () => {
-      const silentMs = this.ports.link.clock.monotonicMs() - this.lastMessageMs;
-      if (silentMs < limitMs || this.call.readableLength > 0) return this.watch();
+  private watch(delayMs: number): void {
+    const { link, patienceMs } = this.ports;
+    this.watchdog = link.clock.setTimer(delayMs, () => {
+      const leftMs = this.lastMessageMs + SILENCE_MS + patienceMs - link.clock.monotonicMs();
+      if (this.call.readableLength > 0) return this.watch(SILENCE_MS);
+      if (leftMs > 0 && (this.server.isReady || this.hasMessage)) return this.watch(leftMs);
       this.call.cancel();
       this.call.destroy(
         Object.assign(new Error('the server sent nothing in time'), { code: status.UNAVAILABLE }) as ServiceError,

@@ -265,6 +265,7 @@ export const queryResultToWire = (
   dnsTtl: result?.dnsTtl ?? '',
   datacenter: result?.datacenter ?? '',
   failovers: result?.failovers ?? 0,
+  selectionIndex: result?.selectionIndex,
 });
 
 export const queryResultFromWire = (wire: Received<CatalogProto['ExecuteQueryResponse']>): QueryResult | undefined =>
@@ -277,6 +278,7 @@ export const queryResultFromWire = (wire: Received<CatalogProto['ExecuteQueryRes
         dnsTtl: wire.dnsTtl,
         datacenter: wire.datacenter,
         failovers: wire.failovers,
+        ...(wire.selectionIndex ? { selectionIndex: Number(wire.selectionIndex) } : {}),
       }
     : undefined;
 

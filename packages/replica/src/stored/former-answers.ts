@@ -19,7 +19,7 @@ export interface FormerAnswersParts extends RecallParts {
 }
 
 /** The key of the mark that the new cluster has answered a token's question. */
-const answeredKey = ({ secret, request = '', topics }: Question): string =>
+const answeredKey = ({ secret, request, topics }: Question): string =>
   responseKey(secret, 'answered', topics.length > 0 ? topics.map(topicKey).join() : request);
 
 /**

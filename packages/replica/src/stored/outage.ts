@@ -41,9 +41,14 @@ export class Outage {
     return this.link.phaseAt(this.clock.monotonicMs()) === 'outage';
   }
 
+  /** A request needs the feed. */
+  hurry(): void {
+    if (this.isSuspected) this.feed.hurry();
+  }
+
   /** Resolves with false when the agent has a feed, and with true as soon as the caller should give its stored answer, or fail. */
   async confirm(hasAnswer: () => boolean): Promise<boolean> {
-    if (this.isSuspected) this.feed.hurry();
+    this.hurry();
     while (this.isSuspected && !this.isCertain && !(this.hasBegun && hasAnswer()))
       await (this.pause ??= sleep(this.clock, POLL_MS).then(() => (this.pause = undefined)));
     return this.isSuspected;

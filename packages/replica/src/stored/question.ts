@@ -4,10 +4,18 @@ import { topicKey } from '@tribune/state-store';
 /** What a token asks a client agent. */
 export interface Question {
   readonly secret: string;
-  /** Identifies a server's response to it. Without it, only rows can answer. */
-  readonly request?: string | undefined;
-  /** The topics of this datacenter that the answer is made of, as far as they are known. */
+  /** Identifies a server's response to it. */
+  readonly request: string;
+  /** It asks for services or nodes. The response to any other question is kept only in memory, and only if it is cached. */
+  readonly isDiscovery: boolean;
+  /** The discovery topics of this datacenter that the answer is made of, as far as they are known. */
   readonly topics: readonly Topic[];
+  /** The caller accepts an old answer up to this age. Without it, the answer is only stored. */
+  readonly ageMsMax: number | undefined;
+  /** An old answer also replaces any error of a server. */
+  readonly isCached?: boolean;
+  /** It waits for a change, so a stored response would make its client repeat it at once. */
+  readonly isBlocking?: boolean;
   /** Which part of the whole catalog it lists, if that is its topic. */
   readonly list?: string;
   /** The caller can evaluate rows, and filters them by the token. */

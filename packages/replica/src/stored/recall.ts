@@ -1,11 +1,11 @@
 import { AccessError, canReadTopicName, decodeTerms, unknownToken, UNLIMITED_GRANT, type Grant } from '@tribune/acl';
-import { BoundedMap, declareSize, type Clock } from '@tribune/platform';
-import { nodeServices, serviceIndex, topicKey, type ReadTables } from '@tribune/state-store';
+import type { Clock } from '@tribune/platform';
+import { topicKey, type ReadTables } from '@tribune/state-store';
 import { isDefaultTenant, type Tenant } from '@tribune/tenancy';
 import type { AgeRule } from '../age-rule';
+import { NewerAnswers } from './newer-answers';
 import { markKey, type Question } from './question';
 import { responseKey, tokenKey, type StoredEntries, type StoredEntry } from './stored-entries';
-import { decodeTopics } from './stored-rows';
 
 /** Something that was stored, and that a token may get now. */
 export interface Recalled {
@@ -36,28 +36,23 @@ interface Reader extends Pick<StoredEntry, 'text' | 'sinceMs'> {
 interface Candidate {
   readonly revision: number;
   readonly confirmedMs: number;
-  readonly read: () => Recalled['value'];
+  /** Returns undefined if the agent may have given a newer answer about a part of it. */
+  readonly read: () => Recalled['value'] | undefined;
 }
-
-interface Decoded {
-  readonly texts: readonly string[];
-  readonly tables: ReadTables;
-}
-
-const DECODED_MAX = declareSize({ name: 'replica.decodedAnswers', default: 256, min: 1 });
-const DECODED_BYTES_MAX = 8 << 20;
 
 const ANYBODY: Reader = { grant: UNLIMITED_GRANT, text: '', sinceMs: -Infinity, ageMs: 0, expiresMs: Infinity };
 
 /** Finds the answer to a question among the entries of one cluster. */
 export class Recall {
-  private readonly decoded = new BoundedMap<string, Decoded>({ sizeMax: DECODED_MAX, weightMax: DECODED_BYTES_MAX });
+  private readonly newer: NewerAnswers;
 
   /** @param prefix what the keys of that cluster begin with */
   constructor(
     private readonly parts: RecallParts,
     private readonly prefix = '',
-  ) {}
+  ) {
+    this.newer = new NewerAnswers(parts.entries, prefix);
+  }
 
   /**
    * Returns the newer of the rows and the response, unless the agent has given a still newer answer. Throws an `AccessError` if the
@@ -71,11 +66,12 @@ export class Recall {
       .sort((a, b) => b.revision - a.revision || b.confirmedMs - a.confirmedMs);
     const given = question.topics.map((topic) => Number(this.get(markKey(topic, question.list))?.text ?? 0));
     if (!found || given.some((index) => index > found.revision)) return undefined;
-    if (this.hasNewerRows(question, found.revision)) return undefined;
+    const value = found.read();
+    if (value === undefined) return undefined;
     const nowMs = this.parts.clock.wallMs();
     const ageMs = Math.max(0, nowMs - found.confirmedMs);
     const validMs = Math.min(this.parts.rule.remainingMs(ageMs, reader.ageMs), reader.expiresMs - nowMs);
-    return { value: found.read(), grant: reader.grant, ageMs, validMs };
+    return { value, grant: reader.grant, ageMs, validMs };
   }
 
   /** Returns the tenant of a stored token, whether it may still read or not. */
@@ -103,26 +99,15 @@ export class Recall {
     // Rows from before the token can be those of a deleted tenant that had the name of its own.
     if (grant.tenant && !isDefaultTenant(grant.tenant) && confirmedMs < sinceMs) return undefined;
     const revision = Math.min(...found.map((entry) => entry.revision ?? 0));
-    const texts = found.map(({ text }) => text);
-    return { revision, confirmedMs, read: () => this.tablesOf(JSON.stringify(keys), texts) };
+    return { revision, confirmedMs, read: () => this.newer.rowsOf(topics) };
   }
 
-  /** Answers from rows leave no mark, so any change in the rows of a service or node counts as given. */
-  private hasNewerRows({ topics, merged }: Question, revision: number): boolean {
-    if (!merged) return false;
-    return topics.some((topic) => {
-      const key = topicKey(topic);
-      const entry = this.get(key);
-      if (!entry || (topic.kind !== 'service' && topic.kind !== 'node')) return false;
-      const tables = this.tablesOf(JSON.stringify([key]), [entry.text]);
-      if (topic.kind === 'node') return nodeServices(tables, topic.node).index > revision;
-      return serviceIndex(tables, topic.service, { ...merged, checks: true }) > revision;
-    });
-  }
-
-  private response({ secret, request }: Question, reader: Reader): Candidate | undefined {
-    const entry = request === undefined ? undefined : this.get(responseKey(secret, reader.text, request));
-    return entry && { revision: entry.revision ?? 0, confirmedMs: entry.confirmedMs, read: () => entry.text };
+  private response(question: Question, reader: Reader): Candidate | undefined {
+    const key = responseKey(question.secret, reader.text, question.request);
+    const entry = question.isBlocking ? undefined : this.get(key);
+    if (!entry) return undefined;
+    const read = (): string | undefined => (this.newer.outdate(key, entry, question) ? undefined : entry.text);
+    return { revision: entry.revision ?? 0, confirmedMs: entry.confirmedMs, read };
   }
 
   private readerOf(secret: string): Reader | undefined {
@@ -135,15 +120,6 @@ export class Recall {
     const ageMs = clock.wallMs() - entry.confirmedMs;
     rule.requireToken(ageMs);
     return { ...entry, grant: { ...terms, isCurrent: true }, ageMs, expiresMs };
-  }
-
-  private tablesOf(key: string, texts: readonly string[]): ReadTables {
-    const known = this.decoded.use(key);
-    if (known?.texts.every((text, at) => text === texts[at])) return known.tables;
-    const tables = decodeTopics(texts);
-    const bytes = texts.reduce((sum, { length }) => sum + length, 0);
-    this.decoded.set(key, { texts, tables }, bytes);
-    return tables;
   }
 }
 

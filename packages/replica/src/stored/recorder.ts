@@ -8,7 +8,7 @@ import type { TokenTopics } from '../tokens/token-topics';
 import { markKey, type Question } from './question';
 import { Recordings } from './recordings';
 import { FORMER, tokenKey, type EntryOptions, type StoredEntries } from './stored-entries';
-import { encodeTopic, isDiscoveryTopic, isVacant } from './stored-rows';
+import { encodeTopic, isDiscoveryTopic, isVacant, shownIn } from './stored-rows';
 import type { Succession } from './succession';
 import { TokenReview } from './token-review';
 
@@ -116,7 +116,7 @@ export class AnswerRecorder {
   settle({ secret, request }: Question): void {
     const terms = this.parts.permits.termsOf(secret);
     if (terms !== undefined && this.heardMs !== undefined) this.entries.put(tokenKey(secret), terms, this.heardMs);
-    if (request !== undefined) this.responses.settle(secret, request);
+    this.responses.settle(secret, request);
   }
 
   /** Returns whether the stored rows of a topic follow the replica. */
@@ -184,20 +184,22 @@ export class AnswerRecorder {
     const isSame = this.copied.get(key) === version;
     const text = isSame ? entries.get(key)?.text : this.encode(topic);
     this.copied.set(key, version);
-    entries.put(key, text, heardMs, replica.revision);
+    entries.put(key, text, heardMs, replica.revision, () => shownIn(replica.view.tables, [topic]));
     // Rows that are too many to store still outdate the stored responses.
     if (!isSame && text === undefined && entries.get(markKey(topic)))
       entries.put(markKey(topic), String(replica.revision), heardMs);
   }
 
-  /** Clients choose the names that do not exist, so such a topic only replaces an answer that was stored. */
+  /** Clients choose the names that do not exist, so such a topic only replaces what stored answers show of it. */
   private encode(topic: Topic): string | undefined {
     const { replica, succession } = this.parts;
     const { tables } = replica.view;
     const isNamed =
       topic.kind === 'service' && this.options.services.includes(topic.service) && !succession.awaitsRestore;
     const replaces = [topicKey(topic), markKey(topic)].some((key) => this.entries.get(key));
-    return isNamed || replaces || !isVacant(tables, topic) ? encodeTopic(tables, topic) : undefined;
+    return isNamed || replaces || !isVacant(tables, topic) || this.entries.shows(topic)
+      ? encodeTopic(tables, topic)
+      : undefined;
   }
 
   private keepNamed(reports: boolean): void {

@@ -1,5 +1,6 @@
 import { BoundedMap, type Clock } from '@tribune/platform';
 import type { TokenTopics } from '../tokens/token-topics';
+import { shownBy, type ShownRow } from './shown';
 import { responseKey, tokenKey, type StoredEntries } from './stored-entries';
 
 /** A server's response to one token. */
@@ -9,7 +10,9 @@ export interface RecordedResponse {
   /** The response includes all changes up to this revision. */
   readonly revision: number;
   /** The memory that only `encode` keeps alive. */
-  readonly bytes?: number;
+  readonly bytes?: number | undefined;
+  /** Lists the nodes, instances and checks of this datacenter that it shows. It is called with `encode`. */
+  readonly rows?: (() => Iterable<ShownRow>) | undefined;
   /** It is not written to the file, unless it replaces a response there. */
   readonly isVolatile?: boolean;
 }
@@ -127,6 +130,6 @@ export class Recordings {
     const text = hasChanged ? response.encode() : this.entries.get(key)?.text;
     one.hasChanged = false;
     if (one.isVolatile && text !== undefined) this.entries.putVolatile(key, text, confirmedMs, revision);
-    else this.entries.put(key, text, confirmedMs, revision);
+    else this.entries.put(key, text, confirmedMs, revision, response.rows && (() => shownBy(response.rows!())));
   }
 }

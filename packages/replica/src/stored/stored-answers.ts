@@ -8,6 +8,7 @@ import type { Applicant } from '../tokens/permits';
 import type { AgeRule } from '../age-rule';
 import { FormerAnswers } from './former-answers';
 import { Outage, type Reconnection } from './outage';
+import { OutageRule, type Store } from './outage-rule';
 import { markKey, type Question } from './question';
 import { Recall, unlessRefused, type Recalled } from './recall';
 import { AnswerRecorder, type RecorderParts } from './recorder';
@@ -22,15 +23,20 @@ export interface StoredAnswersParts extends Omit<RecorderParts, 'succession'>, R
   readonly ways: Ways | undefined;
 }
 
-/** A question that a server responds to. */
-export type Forwarded = Question & { readonly request: string };
+/** An answer that a client gets, and that no stored rows can repeat. */
+export interface GivenResponse extends Partial<Omit<RecordedResponse, 'isVolatile'>> {
+  /** The index that it reports. */
+  readonly index: number;
+  readonly isEmpty: boolean;
+}
 
 /**
  * What a client agent has for the time when no server responds: the rows of the discovery topics that it has had, the servers'
  * responses to other requests, and the permissions of the tokens that asked.
  */
-export class StoredAnswers {
+export class StoredAnswers implements Store {
   readonly outage: Outage;
+  readonly rule: OutageRule;
   readonly recorder: AnswerRecorder;
   /** If false, only the responses to `?cached` requests are kept. */
   readonly hasDiscovery: boolean;
@@ -53,6 +59,7 @@ export class StoredAnswers {
     const applicant = (secret: string): Applicant => this.recorder.applicant(secret);
     this.hasDiscovery = options.file !== undefined;
     this.recorder = new AnswerRecorder(entries, options, { ...parts, succession });
+    this.rule = new OutageRule(this, parts.clock);
     this.current = new Recall(reading);
     this.formerAnswers = new FormerAnswers({ ...reading, outage, current: this.current, applicant });
   }
@@ -95,10 +102,8 @@ export class StoredAnswers {
     return () => void this.listeners.delete(listener);
   }
 
-  /** Resolves with true if no server responds, and with false if one does. */
-  async areNeeded(question: Question): Promise<boolean> {
-    await this.recorder.loaded;
-    return this.outage.confirm(() => this.peek(question) !== undefined);
+  get loaded(): Promise<void> {
+    return this.recorder.loaded;
   }
 
   /** Returns the newest answer. Throws an `AccessError` if the token has expired, or `down_policy` refuses it. */
@@ -129,17 +134,29 @@ export class StoredAnswers {
     void this.parts.permits.get(client, undefined, 'cached');
   }
 
-  record({ secret, request }: Forwarded, response: RecordedResponse): Recording | undefined {
+  record({ secret, request }: Question, response: RecordedResponse): Recording | undefined {
     return this.options.isUnchecked() ? undefined : this.recorder.responses.add(secret, request, response);
   }
 
-  hasResponse({ secret, request }: Forwarded): boolean {
+  hasResponse({ secret, request }: Question): boolean {
     return this.recorder.responses.has(secret, request);
   }
 
-  /** A server has given a response that cannot be stored. */
-  dropResponse({ secret, request }: Forwarded): void {
+  /** The subject of the question no longer exists. */
+  dropResponse({ secret, request }: Question): void {
     this.recorder.responses.delete(secret, request);
+  }
+
+  /** Takes a response. Without `encode`, it cannot be stored, and only outdates the earlier ones. */
+  keep(question: Question, { index, isEmpty, encode, revision = 0, bytes, rows }: GivenResponse): void {
+    if (!encode) this.dropResponse(question);
+    if (isEmpty && this.former?.peek(question)) return;
+    if (!isEmpty) this.former?.end(question);
+    // An empty list is the response to every name that a client invents, so in the file it only replaces another response.
+    const isVolatile = isEmpty || !(this.rule.isDurable(question) || (this.hasDiscovery && question.topics.length > 0));
+    this.noteGiven(question, index, !isVolatile);
+    if (!encode || (isVolatile && !question.isCached && !this.hasResponse(question))) return;
+    this.record(question, { encode, revision: Math.max(index, revision), bytes, rows, isVolatile })?.end();
   }
 
   /** The agent passes on a server's answer with this index, and will give no older one afterwards. */
@@ -173,6 +190,7 @@ export class StoredAnswers {
     const { clock, rule } = this.parts;
     this.outage.begin();
     this.recorder.lost();
+    queueMicrotask(() => this.rule.checkSilence());
     this.expiry ??= clock.setTimer(rule.remainingMs(0) + 1, () => this.interrupt());
   }
 

@@ -1,5 +1,7 @@
 import { createHash } from 'node:crypto';
 import { BoundedMap, messageOf, type Clock, type Logger } from '@tribune/platform';
+import type { Topic } from '@tribune/protocol';
+import { includes, sizeOfShown, type Shown } from './shown';
 
 /** The file that outlasts the process. */
 export interface EntryFile {
@@ -18,6 +20,8 @@ export interface StoredEntry {
   readonly confirmedMs: number;
   /** The text includes all changes up to this revision. Version 0.3.0 has stored none. */
   readonly revision?: number | undefined;
+  /** An answer about this datacenter has it, unless version 0.6.0 has stored it. */
+  readonly shown?: Shown | undefined;
 }
 
 export interface EntryOptions {
@@ -52,8 +56,13 @@ export const tokenKey = (secret: string): string => `${TOKEN_PREFIX}${digest(sec
 export const responseKey = (secret: string, terms: string, request: string): string =>
   `response/${digest(JSON.stringify([secret, terms, request]))}`;
 
+const weightOf = (key: string, { text, shown }: StoredEntry): number =>
+  key.length + text.length + (shown ? sizeOfShown(shown) : 0);
+
 /** Texts with an age limit, in memory and in a file. The file's first line is the checksum of the rest. */
 export class StoredEntries {
+  /** It rises with each change of an answer or of its revision. */
+  version = 0;
   private readonly entries = new BoundedMap<string, StoredEntry>({ sizeMax: ENTRIES_MAX, weightMax: BYTES_MAX });
   /** These are never written, and cannot displace the others. */
   private readonly volatile = new BoundedMap<string, StoredEntry>({ sizeMax: VOLATILE_MAX, weightMax: BYTES_MAX });
@@ -76,16 +85,28 @@ export class StoredEntries {
     return entry && this.isValid(entry) ? entry : undefined;
   }
 
-  /** Without a text, or with one that is too long, the key is removed. */
-  put(key: string, text: string | undefined, confirmedMs: number, revision?: number): void {
+  /** Lists the answers of one cluster that have a higher revision, by their keys without its prefix. */
+  after(revision: number, prefix: string): (readonly [string, StoredEntry])[] {
+    const isOfCluster = (key: string): boolean => key.startsWith(FORMER) === (prefix === FORMER);
+    return [...this.entries]
+      .filter(([key, entry]) => (entry.revision ?? 0) > revision && isOfCluster(key))
+      .map(([key, entry]) => [key.slice(prefix.length), entry]);
+  }
+
+  /** Returns whether any answer shows this service or node. */
+  shows(topic: Topic): boolean {
+    return Iterator.from(this.entries.values()).some(({ shown }) => shown !== undefined && includes(shown, topic));
+  }
+
+  /** Without a text, or with one that is too long, the key is removed. `show` is called only for a new text. */
+  put(key: string, text: string | undefined, confirmedMs: number, revision?: number, show?: () => Shown): void {
     if (text === undefined || text.length > ENTRY_BYTES_MAX) return this.delete(key);
     this.volatile.delete(key);
     const before = this.entries.get(key);
-    this.entries.set(
-      key,
-      { text, sinceMs: before?.sinceMs ?? confirmedMs, confirmedMs, revision },
-      key.length + text.length,
-    );
+    const shown = (before?.text === text ? before.shown : undefined) ?? show?.();
+    const entry = { text, sinceMs: before?.sinceMs ?? confirmedMs, confirmedMs, revision, shown };
+    this.entries.set(key, entry, weightOf(key, entry));
+    if (revision !== undefined && (before?.text !== text || before.revision !== revision)) this.version++;
     if (before?.text !== text) this.unwritten = 'texts';
     else if (this.unwritten === 'nothing' && before.confirmedMs !== confirmedMs) this.unwritten = 'times';
   }
@@ -93,6 +114,7 @@ export class StoredEntries {
   /** Keeps a text in memory only, unless it replaces one of the file. */
   putVolatile(key: string, text: string, confirmedMs: number, revision: number): void {
     if (this.entries.has(key)) return this.put(key, text, confirmedMs, revision);
+    this.version++;
     this.volatile.set(key, { text, sinceMs: confirmedMs, confirmedMs, revision }, text.length);
   }
 
@@ -102,15 +124,16 @@ export class StoredEntries {
       for (const [key, entry] of Array.from(map).filter(([one]) => !one.startsWith(FORMER))) {
         map.delete(key);
         // The anonymous token of a cluster that was never filled has no permissions.
-        if (!key.startsWith(TOKEN_PREFIX) || !map.has(FORMER + key))
-          map.set(FORMER + key, entry, key.length + entry.text.length);
+        if (!key.startsWith(TOKEN_PREFIX) || !map.has(FORMER + key)) map.set(FORMER + key, entry, weightOf(key, entry));
       }
+    this.version++;
     this.unwritten = 'texts';
   }
 
   clear(): void {
     this.entries.clear();
     this.volatile.clear();
+    this.version++;
     this.unwritten = 'texts';
   }
 
@@ -140,7 +163,8 @@ export class StoredEntries {
     try {
       const text = await file.read();
       for (const [key, entry] of text === undefined ? [] : this.decode(text))
-        this.entries.set(key, entry, key.length + entry.text.length);
+        this.entries.set(key, entry, weightOf(key, entry));
+      this.version++;
     } catch (error) {
       this.ports.logger.warn('the stored answers are ignored', { file: file.path, reason: messageOf(error) });
       this.unwritten = 'texts';

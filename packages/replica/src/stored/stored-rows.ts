@@ -1,6 +1,16 @@
 import { TENANCY } from '@tribune/model';
 import type { Topic } from '@tribune/protocol';
-import { decodeDeltas, encodeDeltas, Tables, topicSnapshot, type Delta, type ReadTables } from '@tribune/state-store';
+import {
+  decodeDeltas,
+  encodeDeltas,
+  isInstanceOf,
+  Tables,
+  topicSnapshot,
+  type Delta,
+  type ReadTables,
+} from '@tribune/state-store';
+import { decodedName } from '@tribune/tenancy';
+import { shownBy, type Shown, type ShownRow } from './shown';
 
 /** A larger topic is not stored, because each of its changes would cost too much time. */
 const ROWS_MAX = 10_000;
@@ -25,9 +35,49 @@ export function encodeTopic(tables: ReadTables, topic: Topic): string | undefine
   return Buffer.from(encodeDeltas(rows)).toString('base64');
 }
 
-export function decodeTopics(texts: readonly string[]): ReadTables {
+export interface StoredTopic {
+  readonly topic: Topic;
+  readonly text: string;
+}
+
+/** Returns the topic of an entry with rows, and undefined for any other key. */
+export function topicOfKey(key: string): Topic | undefined {
+  const [, kind, name = ''] = /^(?:catalog$|(node|service)\/(.*))/s.exec(key) ?? [undefined, 'other'];
+  if (kind === 'node') return { kind, node: decodedName(name) };
+  if (kind === 'service') return { kind, service: decodedName(name) };
+  return kind === undefined ? { kind: 'catalog' } : undefined;
+}
+
+export const shownIn = (tables: ReadTables, topics: readonly Topic[]): Shown =>
+  shownBy(catalogRows(tables, topics).map(({ row }) => row as ShownRow));
+
+/** Decodes topics from the oldest to the newest, so that each replaces what the others say about its subject. Keeps only `wanted`. */
+export function decodeTopics(stored: readonly StoredTopic[], wanted: readonly Topic[]): ReadTables {
   const tables = new Tables();
-  for (const text of texts)
-    for (const { table, row } of decodeDeltas(Buffer.from(text, 'base64'))) tables.table(table).put(row);
-  return tables;
+  for (const { topic, text } of stored) {
+    const deltas = decodeDeltas(Buffer.from(text, 'base64'));
+    const rows = new Set<object>(deltas.map(({ row }) => row));
+    for (const { table, row } of deltas) tables.table(table).put(row);
+    const gone = catalogRows(tables, [topic]).filter(
+      (delta) => !rows.has(delta.row) && isGone(delta, topic, tables, rows),
+    );
+    for (const { table, row } of gone) tables.table(table).remove(row);
+  }
+  if (stored.length === wanted.length) return tables;
+  const kept = new Tables();
+  for (const topic of [SWITCH, ...wanted])
+    for (const { table, row } of topicSnapshot(tables, topic)) kept.table(table).put(row);
+  return kept;
+}
+
+const catalogRows = (tables: ReadTables, topics: readonly Topic[]): Delta[] =>
+  topics.flatMap((topic) => [...topicSnapshot(tables, topic)]).filter(({ table }) => CATALOG_TABLES.has(table));
+
+const CATALOG_TABLES: ReadonlySet<string> = new Set(['nodes', 'services', 'checks']);
+
+/** A row that a topic lacks was deleted. A service only tells that of its own instances, and of the checks of the nodes that it still has. */
+function isGone({ table, row }: Delta, topic: Topic, { nodes }: ReadTables, present: ReadonlySet<object>): boolean {
+  if (topic.kind !== 'service') return true;
+  if (table === 'services') return isInstanceOf(topic.service.toLowerCase(), row);
+  return table === 'checks' && (row.serviceId !== '' || present.has(nodes.get(row.node) ?? {}));
 }

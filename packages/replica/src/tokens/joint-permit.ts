@@ -15,6 +15,7 @@ export function jointPermit(asked: readonly Asked[]): Asked {
 const isDecided = (asked: Asked): asked is Permit => !(asked instanceof Promise);
 
 class JointPermit implements Permit {
+  readonly decoded: Permit['decoded'];
   readonly accessor: string;
   readonly authorizer: Permit['authorizer'];
   readonly tenant: Permit['tenant'];
@@ -22,6 +23,7 @@ class JointPermit implements Permit {
 
   constructor(private readonly permits: readonly Permit[]) {
     const first = permits[0]!;
+    this.decoded = first.decoded;
     this.accessor = first.accessor;
     this.authorizer = first.authorizer;
     this.tenant = first.tenant;

@@ -1,9 +1,11 @@
 import type { Authorizer, DecodedTerms, Grant, Lack } from '@tribune/acl';
 import type { Sender, Topic } from '@tribune/protocol';
 
-/** What the server has allowed a token on this agent: to be resolved here, or to read one topic here. */
+/** Lets a token be resolved on this agent, or read one topic here. */
 export interface Permit extends Grant {
-  /** False if the token itself has changed, not only its right to this topic. */
+  /** The permissions of the token, as the server has sent them. */
+  readonly decoded: DecodedTerms;
+  /** False if the token itself has changed, not only the agent's right to this topic. */
   readonly isTokenCurrent: boolean;
   /** Its reads count for a rate limit, so the agent has the rows only for an outage. */
   readonly isCounted: boolean;
@@ -11,8 +13,8 @@ export interface Permit extends Grant {
   hold(ended: () => void): () => void;
 }
 
-/** A permit that was asked for on the feed. */
-abstract class Lease implements Permit {
+/** A token or a topic that was asked for on the feed. */
+abstract class Lease {
   stage: 'asked' | 'granted' | 'ended' = 'asked';
   /** Resolves when the stage is no longer `asked`. */
   readonly decided: Promise<void>;
@@ -28,15 +30,9 @@ abstract class Lease implements Permit {
     this.decided = new Promise((resolve) => (this.decide = resolve));
   }
 
-  abstract readonly accessor: string;
-  abstract readonly authorizer: Authorizer;
-  abstract readonly hasTenants: boolean;
-  abstract readonly isTokenCurrent: boolean;
-
-  /** The question counts as a use, since cached responses ask nothing else. */
-  get isCurrent(): boolean {
+  use(keepMs: number): void {
     this.idleMs = 0;
-    return this.stage === 'granted' && this.isTokenCurrent;
+    this.keepMs = Math.max(this.keepMs, keepMs);
   }
 
   hold(ended: () => void): () => void {
@@ -58,8 +54,8 @@ abstract class Lease implements Permit {
 }
 
 export class TokenLease extends Lease {
-  /** By topic key. */
-  readonly topics = new Map<string, TopicLease>();
+  /** The topics that the server sends because this token may read all their rows. */
+  readonly sponsored = new Set<TopicLease>();
   granted: (DecodedTerms & { readonly text: string }) | undefined;
 
   constructor(
@@ -73,66 +69,35 @@ export class TokenLease extends Lease {
     super(id);
   }
 
-  get accessor(): string {
-    return this.granted!.accessor;
-  }
-
-  get authorizer(): Authorizer {
-    return this.granted!.authorizer;
-  }
-
-  get tenant(): Grant['tenant'] {
-    return this.granted!.tenant;
-  }
-
-  get hasTenants(): boolean {
-    return this.granted!.hasTenants;
-  }
-
-  get isTokenCurrent(): boolean {
+  get isCurrent(): boolean {
     return this.stage === 'granted' && this.isUsable(this.granted!.expiresMs);
   }
 }
 
+/** A topic remembers this many of its latest readers. */
+const READERS_MAX = 32;
+
 export class TopicLease extends Lease {
+  /** One of these takes over when the sponsor goes. */
+  readonly readers = new Set<TokenLease>();
+
   constructor(
     id: number,
-    readonly token: TokenLease,
+    public sponsor: TokenLease,
     readonly topic: Topic,
   ) {
     super(id);
   }
 
-  get accessor(): string {
-    return this.token.accessor;
-  }
-
-  get authorizer(): Authorizer {
-    return this.token.authorizer;
-  }
-
-  get tenant(): Grant['tenant'] {
-    return this.token.tenant;
-  }
-
-  get hasTenants(): boolean {
-    return this.token.hasTenants;
-  }
-
-  get isTokenCurrent(): boolean {
-    return this.token.isTokenCurrent;
-  }
-
-  noteLacks(lacks: readonly Lack[]): void {
-    this.token.noteLacks(lacks);
+  addReader(token: TokenLease): void {
+    const { readers } = this;
+    if (readers.add(token).size > READERS_MAX) readers.delete(readers.values().next().value!);
   }
 }
 
-/**
- * Lets a token read, once, the rows that the agent has for another token. That is no use of the other lease, which would make the
- * servers report the other token as used.
- */
-export class BorrowedPermit implements Permit {
+/** The permit of a granted token, alone or for a topic. */
+export class LeasedPermit implements Permit {
+  readonly decoded: DecodedTerms;
   readonly accessor: string;
   readonly authorizer: Authorizer;
   readonly tenant: Grant['tenant'];
@@ -140,28 +105,38 @@ export class BorrowedPermit implements Permit {
 
   constructor(
     private readonly token: TokenLease,
-    private readonly lender: TopicLease,
+    private readonly topic?: TopicLease,
   ) {
-    this.accessor = token.accessor;
-    this.authorizer = token.authorizer;
-    this.tenant = token.tenant;
-    this.hasTenants = token.hasTenants;
+    const terms = (this.decoded = token.granted!);
+    this.accessor = terms.accessor;
+    this.authorizer = terms.authorizer;
+    this.tenant = terms.tenant;
+    this.hasTenants = terms.hasTenants;
   }
 
+  /** The question counts as a use, since cached responses ask nothing else. */
   get isCurrent(): boolean {
-    return this.token.isCurrent && this.lender.stage === 'granted';
+    const { token, topic = token } = this;
+    token.idleMs = topic.idleMs = 0;
+    return topic.stage === 'granted' && token.isCurrent;
   }
 
   get isTokenCurrent(): boolean {
-    return this.token.isTokenCurrent;
+    return this.token.isCurrent;
   }
 
   get isCounted(): boolean {
-    return this.lender.isCounted;
+    return this.topic?.isCounted === true;
   }
 
   hold(ended: () => void): () => void {
-    return this.lender.hold(ended);
+    const end = (): void => {
+      release();
+      ended();
+    };
+    const releases = [this.token.hold(end), this.topic?.hold(end)];
+    const release = (): void => releases.forEach((one) => one?.());
+    return release;
   }
 
   noteLacks(lacks: readonly Lack[]): void {

@@ -11,8 +11,8 @@ export interface Applicant {
 /**
  * How a request uses its permit.
  *
- * - `once`: for one response, which the query itself filters by the token. It can borrow rows that the agent has for another token.
- * - `stale`: the same, but its client will also ask during an outage, so it borrows only if it cannot get a topic of its own.
+ * - `once`: for one response.
+ * - `stale`: the same, but its client will also ask during an outage.
  * - `held`: for longer, such as while it waits for a change.
  * - `cached`: its client relies on it during an outage, so it is kept for an hour.
  */
@@ -25,7 +25,7 @@ export interface Permits {
   /** Neither this agent nor its latest server has ACLs, so the cache takes topics of every kind. */
   readonly areUnrestricted: boolean;
   /**
-   * While the permit is current, the view has all rows of the topic, and unless they are borrowed, the token may read them. Undefined
+   * While the permit is current, the view has all rows of the topic, which the caller must filter by the token. Undefined
    * if only a server can answer. Throws an `AccessError` if `down_policy` forbids the use of a known token.
    *
    * @param topic undefined for the token alone

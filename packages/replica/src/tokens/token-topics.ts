@@ -1,12 +1,12 @@
-import { canReadTopicName, decodeTerms, UNLIMITED, type DecodedTerms, type Lack } from '@tribune/acl';
+import { canReadTopicName, canReadWhole, decodeTerms, UNLIMITED, type DecodedTerms, type Lack } from '@tribune/acl';
 import { BoundedMap, declareSize, type Clock } from '@tribune/platform';
 import { NO_ACLS, type FeedEvent, type FeedRequest, type Topic } from '@tribune/protocol';
-import { topicKey, type Replica } from '@tribune/state-store';
-import { DEFAULT_TENANT } from '@tribune/tenancy';
+import { topicKey, topicSnapshot, type Delta, type Replica } from '@tribune/state-store';
+import { DEFAULT_TENANT, isSameTenant } from '@tribune/tenancy';
 import type { AgeRule } from '../age-rule';
 import { BEFORE_TOKEN_IDS, idAfter } from '../subscription-ids';
 import { Admission } from './admission';
-import { BorrowedPermit, TokenLease, TopicLease, type Permit } from './permit';
+import { LeasedPermit, TokenLease, TopicLease, type Permit } from './permit';
 import type { Applicant, Permits, PermitUse } from './permits';
 import { TopicSizes } from './topic-sizes';
 
@@ -62,7 +62,7 @@ const REBUILT_REFUSED_MS = 1_000;
 const OVERSIZED_MS = 600_000;
 /** While the cache is this small, it takes the topic of every stale read, whose client will also ask during an outage. */
 const FEW_LEASES = 128;
-/** Without ACLs, this much further room is for the first read of any kind, because programs rely on a stale read after a single other one. */
+/** This much further room is for the first stale read of a service or node. Without ACLs, it is for any first read, on which programs also rely. */
 const FIRST_READ_LEASES = 512;
 /** First reads may fill this share of the cache, and a single topic that exceeds it is oversized. */
 const LARGE_SHARE = 1 / 4;
@@ -71,27 +71,35 @@ const UNLIMITED_TERMS: DecodedTerms = {
   accessor: '',
   expiresMs: Infinity,
   tenant: DEFAULT_TENANT,
+  policies: [],
   authorizer: UNLIMITED,
   hasTenants: false,
 };
 
 type Lease = TokenLease | TopicLease;
 
-const hasTopics = (lease: Lease): boolean => lease instanceof TokenLease && lease.topics.size > 0;
+type Asked = ReturnType<Permits['get']>;
 
-function used(lease: Lease, use: PermitUse): Permit | undefined {
-  if (lease.isCounted && use === 'held') lease.keepMs = Math.max(lease.keepMs, COUNTED_KEEP_MS);
-  return lease.isCurrent ? lease : undefined;
+const hasTopics = (lease: Lease): boolean => lease instanceof TokenLease && lease.sponsored.size > 0;
+
+function permitOf(token: TokenLease, topic: TopicLease | undefined, use: PermitUse): Permit | undefined {
+  if (!token.isCurrent || (topic && topic.stage !== 'granted')) return undefined;
+  if (topic?.isCounted && use === 'held') for (const lease of [token, topic]) lease.use(COUNTED_KEEP_MS);
+  return new LeasedPermit(token, topic);
 }
 
-/** A client agent's cache: the tokens of clients and the topics that they read, on the feed of a partial view. The server decides about each of them. */
+const keepMsOf = (use: PermitUse): number => (use === 'cached' ? CACHED_KEEP_MS : KEEP_MS).value;
+
+/**
+ * A client agent's cache: the tokens of clients and the topics that they read, on the feed of a partial view. The server sends a topic
+ * for one token, its sponsor. All tokens of the sponsor's tenant read those rows, each with its own permissions.
+ */
 export class TokenTopics implements Permits {
   areUnrestricted = false;
-  /** In the order of creation, so a token comes before its topics. */
   private readonly leases = new Map<number, Lease>();
   private readonly tokens = new Map<string, TokenLease>();
-  /** One granted lease for each topic and tenant, whose rows other tokens can borrow. */
-  private readonly lenders = new Map<string, TopicLease>();
+  /** A topic has one lease for each tenant that reads it, because the tenant decides whether its reads count for a rate limit. */
+  private readonly topics = new Map<string, TopicLease[]>();
   private readonly filling = new Set<TopicLease>();
   /** The end of each refusal, on the monotonic clock. */
   private readonly refused = new BoundedMap<string, number>({ sizeMax: LEASES_MAX });
@@ -123,21 +131,21 @@ export class TokenTopics implements Permits {
     return this.options.defaultPolicy !== NO_ACLS;
   }
 
-  get(who: Applicant, topic: Topic | undefined, use: PermitUse): ReturnType<Permits['get']> {
+  get(who: Applicant, topic: Topic | undefined, use: PermitUse): Asked {
     const secret = this.followedAs(who.token);
     const token = this.tokens.get(secret) ?? (this.hasRoom(use) ? this.askForToken(secret, who) : undefined);
-    const lease = token && topic ? (token.topics.get(topicKey(topic)) ?? this.newTopic(token, topic, use)) : token;
-    if (!lease) return undefined;
+    if (!token) return undefined;
     this.feed.rule.requireToken(this.feed.disconnectedMs());
-    if (lease instanceof BorrowedPermit) return lease.isCurrent ? lease : undefined;
-    lease.keepMs = Math.max(lease.keepMs, use === 'cached' ? CACHED_KEEP_MS.value : KEEP_MS.value);
-    return lease.stage === 'asked' ? lease.decided.then(() => used(lease, use)) : used(lease, use);
+    token.use(keepMsOf(use));
+    if (topic) return this.permitFor(token, topic, use);
+    return token.stage === 'asked'
+      ? token.decided.then(() => permitOf(token, undefined, use))
+      : permitOf(token, undefined, use);
   }
 
   isCrowdedFor(secret: string, topic?: Topic): boolean {
     if (!this.areServed || this.size < LEASES_MAX / 2) return false;
-    const token = this.tokens.get(this.followedAs(secret));
-    return !(topic ? token?.topics.has(topicKey(topic)) : token);
+    return !(topic ? this.topics.has(topicKey(topic)) : this.tokens.has(this.followedAs(secret)));
   }
 
   /** Returns the encoded permissions of a token that is followed. Without ACLs, there are none. */
@@ -162,7 +170,7 @@ export class TokenTopics implements Permits {
     if (event.kind === 'progress') return this.server === 'unknown' ? this.meet(event) : this.noteCounted(event);
     const lease = this.leases.get(event.id);
     if (!lease || event.kind === 'resumed') return;
-    if (event.kind === 'refused') this.refuse(lease);
+    if (event.kind === 'refused') this.replace(lease);
     else if (event.kind !== 'granted') this.weigh(lease as TopicLease, event);
     else if (lease instanceof TokenLease) this.grant(lease, event.terms);
   }
@@ -174,7 +182,6 @@ export class TokenTopics implements Permits {
     for (const lease of this.filling) {
       if (!this.feed.replica.isReady(lease.id)) continue;
       this.filling.delete(lease);
-      this.lenders.set(lenderKey(lease.token, lease.topic), lease);
       lease.settle('granted');
     }
   }
@@ -204,7 +211,9 @@ export class TokenTopics implements Permits {
   /** Nothing is dropped during an outage, when it could not be fetched again. */
   dropIdle(passedMs: number): void {
     if (!this.areServed) return;
-    for (const lease of this.leases.values()) if (lease.age(passedMs) && !hasTopics(lease)) this.end(lease);
+    const idle = [...this.leases.values()].filter((lease) => lease.age(passedMs));
+    for (const lease of idle) if (lease instanceof TopicLease) this.end(lease);
+    if (this.feed.replica.isComplete) for (const lease of idle) if (lease instanceof TokenLease) this.retire(lease);
     if (this.size >= LEASES_MAX) this.evict();
     const nowMs = this.feed.clock.monotonicMs();
     this.admission.sweep(nowMs);
@@ -225,7 +234,7 @@ export class TokenTopics implements Permits {
   private meet({ defaultPolicy }: FeedEvent & { kind: 'progress' }): void {
     this.server = defaultPolicy === this.options.defaultPolicy ? 'serves' : 'declines';
     this.areUnrestricted = this.areServed && !this.hasAcls;
-    for (const lease of this.leases.values()) {
+    for (const lease of [...this.tokens.values(), ...[...this.topics.values()].flat()]) {
       lease.isCounted = false;
       if (this.areServed) this.send(lease);
       else this.end(lease);
@@ -245,17 +254,27 @@ export class TokenTopics implements Permits {
     return this.size < LEASES_MAX + (use === 'cached' ? CACHED_RESERVE : 0);
   }
 
-  private newTopic(token: TokenLease, topic: Topic, use: PermitUse): TopicLease | BorrowedPermit | undefined {
-    const borrowed = use === 'once' || use === 'stale' ? this.borrow(token, topic) : undefined;
-    if (borrowed && use === 'once') return borrowed;
-    return (this.hasRoom(use) && this.pays(token, topic, use) ? this.askForTopic(token, topic) : undefined) ?? borrowed;
+  /** @param patience how often the token still waits to learn whether it can share another's topic */
+  private permitFor(token: TokenLease, topic: Topic, use: PermitUse, patience = 2): Asked {
+    const { granted, stage } = token;
+    if (stage === 'ended' || (granted && !canReadTopicName(granted.authorizer, topic))) return undefined;
+    const known = this.topics.get(topicKey(topic))?.find(({ sponsor }) => mayShare(sponsor, token));
+    const lease = known ?? (this.hasRoom(use) && this.pays(topic, use) ? this.askForTopic(token, topic) : undefined);
+    if (!lease) return undefined;
+    if (lease.sponsor !== token && (stage === 'asked' || lease.stage === 'asked')) {
+      const again = (): Asked => this.permitFor(token, topic, use, patience - 1);
+      return patience > 0 ? (stage === 'asked' ? token : lease).decided.then(again) : undefined;
+    }
+    lease.use(keepMsOf(use));
+    lease.addReader(token);
+    return lease.stage === 'asked'
+      ? lease.decided.then(() => permitOf(token, lease, use))
+      : permitOf(token, lease, use);
   }
 
   /** What is watched always pays. Keys that are only read leave half of the room to that. */
-  private pays(token: TokenLease, topic: Topic, use: PermitUse): boolean {
-    if (use === 'held' || use === 'cached' || this.takesFirstRead(use === 'stale')) return true;
-    token.keepMs = Math.max(token.keepMs, KEEP_MS.value);
-    token.idleMs = 0;
+  private pays(topic: Topic, use: PermitUse): boolean {
+    if (use === 'held' || use === 'cached' || this.takesFirstRead(topic, use === 'stale')) return true;
     if (topic.kind === 'kvPrefix' && this.size >= LEASES_MAX / 2) return false;
     return (
       this.admission.admits(topicKey(topic), this.feed.clock.monotonicMs()) || this.feed.isStored?.(topic) === true
@@ -263,9 +282,46 @@ export class TokenTopics implements Permits {
   }
 
   /** What is read only once must not displace the topics that are in use. */
-  private takesFirstRead(isStale: boolean): boolean {
-    const hasRoom = !this.hasAcls && this.sizes.shareOf() < (isStale ? 2 : 1) * LARGE_SHARE;
+  private takesFirstRead({ kind }: Topic, isStale: boolean): boolean {
+    const isWanted = !this.hasAcls || (isStale && (kind === 'service' || kind === 'node'));
+    const hasRoom = isWanted && this.sizes.shareOf() < (isStale ? 2 : 1) * LARGE_SHARE;
     return this.size < (hasRoom ? FIRST_READ_LEASES : 0) + (isStale ? FEW_LEASES : 0);
+  }
+
+  /** The servers count a followed token as used, so an idle one hands its topics to other readers. Their rows stay. */
+  private retire(token: TokenLease): void {
+    for (const lease of token.sponsored) {
+      const successor = this.successorOf(lease);
+      if (!successor) continue;
+      token.sponsored.delete(lease);
+      (lease.sponsor = successor).sponsored.add(lease);
+      this.feed.replica.interrupt(lease.id);
+      this.send(lease);
+    }
+    this.end(token);
+  }
+
+  /** Ends a refused token or topic. The server has stopped sending such topics, so they are loaded again for other readers. */
+  private replace(refused: Lease): void {
+    const lost = refused instanceof TokenLease ? [...refused.sponsored] : [refused];
+    const successors = lost.map((lease) => this.successorOf(lease));
+    this.refuse(refused);
+    lost.forEach(({ topic, keepMs, readers }, at) => {
+      const lease = successors[at] && this.askForTopic(successors[at], topic);
+      lease?.use(keepMs);
+      for (const reader of readers) lease?.addReader(reader);
+    });
+  }
+
+  /** Returns another token that has read the topic, and may read all its rows. */
+  private successorOf({ readers, sponsor, topic, stage }: TopicLease): TokenLease | undefined {
+    const rows = (): Iterable<Delta> => topicSnapshot(this.feed.replica.view.tables, topic);
+    const fits = (token: TokenLease): boolean =>
+      token !== sponsor &&
+      token.isCurrent &&
+      token.idleMs <= token.keepMs &&
+      Iterator.from(rows()).every((row) => canReadWhole(token.granted!.authorizer, row));
+    return stage === 'granted' ? readers.values().find(fits) : undefined;
   }
 
   private weigh(lease: TopicLease, event: FeedEvent & { kind: 'snapshot' | 'deltas' }): void {
@@ -282,14 +338,6 @@ export class TokenTopics implements Permits {
     return this.hasAcls ? secret : '';
   }
 
-  /** The lender has the same tenant, so its reads count for a rate limit if this token's do. */
-  private borrow(token: TokenLease, topic: Topic): BorrowedPermit | undefined {
-    const lender = token.granted && topic.kind !== 'entries' ? this.lenders.get(lenderKey(token, topic)) : undefined;
-    if (!lender || !canReadTopicName(token.authorizer, topic)) return undefined;
-    token.keepMs = Math.max(token.keepMs, KEEP_MS.value);
-    return new BorrowedPermit(token, lender);
-  }
-
   private askForToken(secret: string, { origin: { node, address } }: Applicant): TokenLease | undefined {
     if (secret.length > SECRET_LENGTH_MAX || !this.mayAsk(refusalKey(secret))) return undefined;
     const lease = new TokenLease(this.nextId(), secret, { node, address }, this.isUsable, (lacks) =>
@@ -304,7 +352,8 @@ export class TokenTopics implements Permits {
   private askForTopic(token: TokenLease, topic: Topic): TopicLease | undefined {
     if (topicKey(topic).length > TOPIC_LENGTH_MAX || !this.mayAsk(refusalKey(token.secret, topic))) return undefined;
     const lease = new TopicLease(this.nextId(), token, topic);
-    token.topics.set(topicKey(topic), lease);
+    token.sponsored.add(lease);
+    this.topics.set(topicKey(topic), [...(this.topics.get(topicKey(topic)) ?? []), lease]);
     this.leases.set(lease.id, lease);
     this.filling.add(lease);
     this.feed.replica.subscribe(lease.id, topic);
@@ -325,7 +374,7 @@ export class TokenTopics implements Permits {
   private send(lease: Lease): void {
     const { feed, hasAcls } = this;
     if (lease instanceof TopicLease) {
-      const tokenId = hasAcls || lease.topic.kind === 'kvPrefix' ? lease.token.id : undefined;
+      const tokenId = hasAcls || lease.topic.kind === 'kvPrefix' ? lease.sponsor.id : undefined;
       return feed.send({ ...feed.subscription(lease.id, lease.topic), forCache: true, tokenId });
     }
     feed.send({ kind: 'token', id: lease.id, secret: lease.secret, ...lease.place });
@@ -334,7 +383,7 @@ export class TokenTopics implements Permits {
 
   private grant(lease: TokenLease, text: string): void {
     // The token may have changed while this agent changed servers.
-    if (lease.granted) return lease.granted.text === text ? undefined : this.refuse(lease);
+    if (lease.granted) return lease.granted.text === text ? undefined : this.replace(lease);
     try {
       lease.granted = { ...(this.hasAcls ? decodeTerms(text) : UNLIMITED_TERMS), text };
     } catch {
@@ -349,7 +398,7 @@ export class TokenTopics implements Permits {
     const isTopic = lease instanceof TopicLease;
     if (!isTopic) this.feed.revoked?.(lease.secret);
     if (isTopic || lease.stage === 'asked') {
-      const key = isTopic ? refusalKey(lease.token.secret, lease.topic) : refusalKey(lease.secret);
+      const key = isTopic ? refusalKey(lease.sponsor.secret, lease.topic) : refusalKey(lease.secret);
       this.refused.set(key, this.feed.clock.monotonicMs() + forMs);
     }
     this.end(lease);
@@ -361,12 +410,14 @@ export class TokenTopics implements Permits {
     if (lease instanceof TokenLease) {
       this.tokens.delete(lease.secret);
       lease.settle('ended');
-      for (const topic of lease.topics.values()) this.end(topic);
+      for (const topic of lease.sponsored) this.end(topic);
       return;
     }
-    lease.token.topics.delete(topicKey(lease.topic));
-    const key = lease.token.granted && lenderKey(lease.token, lease.topic);
-    if (key && this.lenders.get(key) === lease) this.lenders.delete(key);
+    const key = topicKey(lease.topic);
+    const others = this.topics.get(key)!.filter((one) => one !== lease);
+    if (others.length > 0) this.topics.set(key, others);
+    else this.topics.delete(key);
+    lease.sponsor.sponsored.delete(lease);
     this.filling.delete(lease);
     this.sizes.delete(lease);
     lease.settle('ended');
@@ -375,7 +426,8 @@ export class TokenTopics implements Permits {
   }
 }
 
-const lenderKey = ({ tenant }: TokenLease, topic: Topic): string =>
-  `${tenant?.partition}/${tenant?.namespace} ${topicKey(topic)}`;
+/** Two tokens have the same tenant, or one of them is not known yet. */
+const mayShare = ({ granted: a }: TokenLease, { granted: b }: TokenLease): boolean =>
+  !a || !b || isSameTenant(a.tenant, b.tenant);
 
 const refusalKey = (secret: string, topic?: Topic): string => JSON.stringify([secret, topic && topicKey(topic)]);

@@ -135,12 +135,16 @@ export class Replica {
    */
   abandonPending(): void {
     this.goesBack = false;
-    for (const subscription of this.subscriptions.values()) {
-      subscription.pending = [];
-      subscription.steps = [];
-      if (this.scope === 'partial' || subscription.stage !== 'live') subscription.stage = 'waiting';
-      this.track(subscription);
-    }
+    for (const id of this.subscriptions.keys()) this.interrupt(id);
+  }
+
+  /** Does the same for one subscription, which is requested again. Its rows stay visible. */
+  interrupt(id: number): void {
+    const subscription = this.subscriptions.get(id)!;
+    subscription.pending = [];
+    subscription.steps = [];
+    if (this.scope === 'partial' || subscription.stage !== 'live') subscription.stage = 'waiting';
+    this.track(subscription);
   }
 
   receive(event: FeedEvent): void {

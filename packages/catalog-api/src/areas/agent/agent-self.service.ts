@@ -108,9 +108,12 @@ const xdsJson = ({ plaintext, tls }: GrpcPorts): object => ({
   Ports: { Plaintext: plaintext, TLS: tls },
 });
 
+let cpuCount: string | undefined;
+
 /** Names of Go's runtime. `goroutines` counts the active handles of the event loop. */
 function runtimeStats(): Record<string, string> {
-  const cpuCount = String(cpus().length);
+  // Node reads several files for each processor.
+  cpuCount ??= String(cpus().length);
   return {
     arch: arch() === 'x64' ? 'amd64' : arch(),
     cpu_count: cpuCount,

@@ -3,7 +3,6 @@ import { toRead } from '@tribune/acl';
 import { ChainError, chainJson, compileChain, decodeOverrides, type ChainOverrides } from '@tribune/config-entry';
 import { entriesIndex, ENTRY_TOPICS, ENTRY_WATCHES, StoredEntries } from '@tribune/config-entry/stored-entries';
 import { activeRoot } from '@tribune/mesh';
-import { TO_SERVER } from '@tribune/pipeline';
 import { badRequest, serverError } from '@tribune/platform/http-error';
 import { CERTIFICATE_ROOT, CHOSEN_ADDRESSES, namedPort, trustDomainOf, VIRTUAL_ADDRESS } from '@tribune/model';
 import { entries, type ReadTables } from '@tribune/state-store';
@@ -49,11 +48,11 @@ export class DiscoveryChainController {
   }
 
   private serve(call: Call, overrides: ChainOverrides): Answering | Promise<Answering> {
-    if (!this.options.connect && !this.options.server) return TO_SERVER;
     const service = call.qualify(call.requiredTail('Missing chain name'));
     const datacenter = call.query.get('compile-dc') || this.options.datacenter;
     return this.reads.serve(call, {
       topics: TOPICS,
+      isForServers: !this.options.connect,
       access: needs(toRead.service(service)),
       family: 'discovery',
       cacheable: true,

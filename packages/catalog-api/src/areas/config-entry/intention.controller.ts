@@ -19,7 +19,7 @@ import {
   StoredEntries,
 } from '@tribune/config-entry/stored-entries';
 import { intentionRecord, intentionRequest, quoteGo } from '@tribune/http-api';
-import { chain, TO_SERVER } from '@tribune/pipeline';
+import { chain } from '@tribune/pipeline';
 import { badRequest, HttpError, serverError } from '@tribune/platform/http-error';
 import { isNameIn, malformedUuid, type ReadTables } from '@tribune/state-store';
 import { localName, type Local, type StoredName } from '@tribune/tenancy';
@@ -116,7 +116,6 @@ export class IntentionController {
     const type = query.has('source-type') ? query.get('source-type') : 'consul';
     const pair = checkedPair(call, false);
     if (type !== 'consul') throw serverError(`unsupported SourceType: ${quoteGo(type)}`);
-    if (this.meshDefault.isUnknown) return TO_SERVER;
     const { variant, isAllowed } = this.meshDefault.for(call);
     const decide = (entries: StoredEntries): Answered => {
       const { isAllowed: Allowed } = decideConnection(entries.intentionsTo(pair.destination), pair, {
@@ -125,7 +124,10 @@ export class IntentionController {
       });
       return { content: { kind: 'json', value: { Allowed } } };
     };
-    return this.read(call, 'plain', needs(toRead.service(pair.destination)), decide, { variant });
+    return this.read(call, 'plain', needs(toRead.service(pair.destination)), decide, {
+      variant,
+      isForServers: this.meshDefault.isUnknown,
+    });
   }
 
   @Serves('GET /v1/connect/intentions/exact')
@@ -207,14 +209,14 @@ export class IntentionController {
     answer: (entries: StoredEntries, grant: Grant, tables: ReadTables) => Answered,
     spec: Partial<ReadSpec> = {},
   ): Answering | Promise<Answering> {
-    if (!this.options.connect && !this.options.server) return TO_SERVER;
-    if (!this.options.connect) throw connectDisabled();
+    if (!this.options.connect && this.options.server) throw connectDisabled();
+    const isForServers = !this.options.connect || spec.isForServers;
     const evaluate = (tables: ReadTables, grant: Grant): Evaluated => ({
       index: entriesIndex(tables),
       watch: ENTRY_WATCHES,
       ...answer(new StoredEntries(tables), grant, tables),
     });
-    return this.reads.serve(call, { topics: ENTRY_TOPICS, access, family, evaluate, ...spec });
+    return this.reads.serve(call, { topics: ENTRY_TOPICS, access, family, evaluate, ...spec, isForServers });
   }
 }
 

@@ -4,10 +4,11 @@ import { autopilotRequest, parseGoBool } from '@tribune/http-api';
 import { badRequest } from '@tribune/platform/http-error';
 import type { StateApi, TermInfo } from '@tribune/protocol';
 import { readOptions } from '../../http/read-options';
+import { unlessForwarded } from '@tribune/pipeline';
 import type { Call } from '../../http/call';
 import { givenIndex } from '../../http/given-index';
 import { noClusterLeader } from '../../http/http-error';
-import { empty, json, type Reply } from '../../http/reply';
+import { empty, json, type Answering, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
 import { decodeBytes } from '../../http/decode-body';
 import { timeJson } from '../journal/entry.json';
@@ -88,10 +89,10 @@ export class OperatorController {
   }
 
   @Serves('GET /v1/operator/autopilot/configuration')
-  async autopilot(call: Call): Promise<Reply> {
+  async autopilot(call: Call): Promise<Answering> {
     const { consistency } = readOptions(call, 0);
     await call.caller.require(toRead.operator());
-    return json(await this.operator.autopilot(consistency === 'stale'));
+    return unlessForwarded(this.operator.autopilot(call, consistency === 'stale'), json);
   }
 
   @Serves('PUT /v1/operator/autopilot/configuration')

@@ -1,12 +1,13 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { AUTOPILOT_SETTING, autopilotJson, encodeJson, type Autopilot } from '@tribune/http-api';
+import type { Forward } from '@tribune/pipeline';
 import { HttpError, serverError } from '@tribune/platform/http-error';
 import { serverOf, VERSION_TAG, type Member } from '@tribune/model';
 import type { MembershipApi, PeerRemoval, RaftConfigurationInfo, RaftServerInfo, StateApi } from '@tribune/protocol';
 import { Writes, type Requester } from '@tribune/replica';
 import { setting, type View } from '@tribune/state-store';
 import { MEMBERSHIP, STATE, VIEW } from '../../http/tokens';
-import { TopicReads } from '../../http/answers/topic-reads';
+import { readRows, type ReadingCall } from '../../http/answers/row-reader';
 import { autopilotOf } from './autopilot.json';
 import type { AutopilotView } from './autopilot-state.json';
 
@@ -26,7 +27,6 @@ export class OperatorService {
   constructor(
     @Inject(STATE) private readonly state: StateApi,
     @Inject(MEMBERSHIP) private readonly membership: MembershipApi,
-    private readonly topics: TopicReads,
     private readonly writes: Writes,
     @Inject(VIEW) private readonly view: View,
   ) {}
@@ -56,14 +56,12 @@ export class OperatorService {
   }
 
   /** The Autopilot configuration with its create and modify index. */
-  async autopilot(isStale: boolean): Promise<Record<string, unknown>> {
-    const { value: row } = await this.topics.read(
-      [{ kind: 'settings' }],
-      isStale,
-      (tables) => setting(tables, AUTOPILOT_SETTING).value,
-    );
-    const indexes = { CreateIndex: row?.createIndex ?? 1, ModifyIndex: row?.modifyIndex ?? 1 };
-    return { ...autopilotJson(autopilotOf(row)), ...indexes };
+  autopilot(call: ReadingCall, isStale: boolean): Promise<Record<string, unknown> | Forward> {
+    return readRows(call, this.view, [{ kind: 'settings' }], isStale, (tables) => {
+      const { value: row } = setting(tables, AUTOPILOT_SETTING);
+      const indexes = { CreateIndex: row?.createIndex ?? 1, ModifyIndex: row?.modifyIndex ?? 1 };
+      return { ...autopilotJson(autopilotOf(row)), ...indexes };
+    });
   }
 
   setAutopilot(config: Autopilot, cas: number | undefined, by: Requester): Promise<boolean> {

@@ -1,8 +1,13 @@
 import type { ServiceQuery } from '@tribune/http-api';
 import { shuffle, type Random } from '@tribune/platform';
 import type { CheckServiceNode, HealthCheck } from '@tribune/model';
-import { metaTest, serviceHealth, type ReadTables } from '@tribune/state-store';
+import { metaTest, serviceHealth, serviceIndex, type ReadTables } from '@tribune/state-store';
 import { DEFAULT_TENANT, localName, qualify, type StoredName } from '@tribune/tenancy';
+import { QueryRun, type QueryResources } from '../../http/queries/query-run';
+import { sortNear } from '../catalog/near';
+
+/** After sorting, the node that was asked from is looked for among this many. */
+const OWN_NODE_DEPTH = 10;
 
 /** The healthy instances that a query selects, and the protected ones, in random order. `service` is the stored name. */
 export function executeQuery(
@@ -18,7 +23,25 @@ export function executeQuery(
   return healthyOf(value, query, random);
 }
 
-/** The same for instances of a peer. */
+/** Returns the index of the rows that a query without `Connect` selects from. */
+export const rowsIndex = (tables: ReadTables, service: StoredName): number =>
+  serviceIndex(tables, service, { connect: false, checks: true });
+
+export async function sortedNear(
+  resources: QueryResources,
+  tables: ReadTables,
+  instances: readonly CheckServiceNode[],
+  near: StoredName,
+): Promise<readonly CheckServiceNode[]> {
+  if (near === '') return instances;
+  const run = new QueryRun(resources, () => true);
+  const sorted = [...(await sortNear(run, tables, near, instances, ({ node }) => node.node))];
+  const own = sorted.slice(0, OWN_NODE_DEPTH).findIndex(({ node }) => node.node.toLowerCase() === near.toLowerCase());
+  if (own > 0) [sorted[0], sorted[own]] = [sorted[own]!, sorted[0]!];
+  return sorted;
+}
+
+/** Selects among the instances of a peer. */
 export function selectImported(instances: readonly CheckServiceNode[], query: ServiceQuery, random: Random) {
   const hasMeta = metaTest(query.NodeMeta ?? undefined);
   return healthyOf(

@@ -40,13 +40,13 @@ export class PreparedQueryController {
     if (EXECUTE.test(tail)) {
       const execution = executionOf(call);
       return this.reads.once(call, (isStale) =>
-        this.queries.execute(tail.replace(EXECUTE, ''), execution, isStale, call.caller, call.hasTenants),
+        this.queries.execute(tail.replace(EXECUTE, ''), execution, isStale, call, call.hasTenants),
       );
     }
     if (EXPLAIN.test(tail)) {
       limitOf(call);
       return this.reads.once(call, (isStale) =>
-        this.queries.explain(tail.replace(EXPLAIN, ''), isStale, call.caller, call.hasTenants),
+        this.queries.explain(tail.replace(EXPLAIN, ''), isStale, call, call.hasTenants),
       );
     }
     return this.read(call, (tables, grant) => this.queries.get(tables, tail, grant, call.hasTenants));

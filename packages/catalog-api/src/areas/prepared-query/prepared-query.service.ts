@@ -3,13 +3,13 @@ import { enforceEntry, lacksAmong, may, lackOf, toRead, toWrite, VisibleTables, 
 import { PeerReads, type RemoteCatalogs } from '@tribune/federation';
 import { tokenAbroad, withWanAddresses } from '@tribune/pipeline/forwarding';
 import type { PreparedQuery, ServiceQuery } from '@tribune/http-api';
-import type { Caller } from '@tribune/pipeline';
+import { answeredHere, Forward, TO_SERVER, type Caller } from '@tribune/pipeline';
 import type { Clock, Logger, Random } from '@tribune/platform';
 import { HttpError, notFound, serverError } from '@tribune/platform/http-error';
 import { instanceWithoutCredentials, PREPARED_QUERY, type CheckServiceNode } from '@tribune/model';
 import type { Topic } from '@tribune/protocol';
 import { EntryWrites, type Requester } from '@tribune/replica';
-import { entries, inTenant, malformedUuid, type ReadTables } from '@tribune/state-store';
+import { entries, inTenant, malformedUuid, type ReadTables, type View } from '@tribune/state-store';
 import {
   conflictOf,
   findQuery,
@@ -21,22 +21,21 @@ import {
 import { inDefaultTenant, inPartition, NO_NAME, tenantOf, unscoped, type StoredName } from '@tribune/tenancy';
 import type { Evaluated } from '../../http/answers/content';
 import type { Once } from '../../http/answers/reads';
-import { TopicReads } from '../../http/answers/topic-reads';
-import { sortNear } from '../catalog/near';
+import { readRows, type ReadingCall } from '../../http/answers/row-reader';
 import { healthJson } from '../health/health.json';
 import { protectionHeaders } from '../health/health.service';
-import { QueryRun, type QueryResources } from '../../http/queries/query-run';
-import { CLOCK, LOGGER, OPTIONS, QUERY_RESOURCES, RANDOM, REMOTE_CATALOGS } from '../../http/tokens';
+import type { QueryResources } from '../../http/queries/query-run';
+import { CLOCK, LOGGER, OPTIONS, QUERY_RESOURCES, RANDOM, REMOTE_CATALOGS, VIEW } from '../../http/tokens';
 import { preparedQueryJson, serviceOf } from './definition';
 import { isToldOfHidden } from '../../http/answers/read-access';
 import { requireIndex } from '../../http/given-index';
 import { instanceTopics } from '../catalog/query-parameters';
-import { executeQuery, hasHealthy, selectImported } from './execution';
+import { executeQuery, hasHealthy, rowsIndex, selectImported, sortedNear } from './execution';
 import { hasFailover, QueryFailover, searchGroup, type FailoverRequest, type Located } from './failover';
 import { problemOf, templateProblem } from './problem';
 import { tenantJson } from '../../http/tenant-json';
 import { groupPlaces, NO_GROUP } from '../health/sameness';
-import { EXPORT_TOPICS, tablesWith } from '../catalog/imports';
+import { tablesWith } from '../catalog/imports';
 
 export const QUERIES: readonly Topic[] = [{ kind: 'entries', of: PREPARED_QUERY }];
 
@@ -48,7 +47,7 @@ export interface Execution {
   readonly near: string;
   readonly clientAddress: string;
   /** The agent that the client has asked; '' for one of another datacenter. @default this one */
-  readonly agentNode?: string;
+  readonly agentNode?: string | undefined;
 }
 
 /** What a query selected. */
@@ -59,6 +58,8 @@ interface ExecutedQuery extends Located {
   readonly isSorted: boolean;
   /** True if the token may not read some instances that the query selects. */
   readonly isFiltered: boolean;
+  /** Every token that may read the instances gets the same ones until the queries or the service change after this index. */
+  readonly selectionIndex?: number | undefined;
 }
 
 interface Selection {
@@ -66,17 +67,18 @@ interface Selection {
   readonly isHealthy: boolean;
   readonly isFiltered: boolean;
   readonly near: string;
+  /** The index of the service's rows. */
+  readonly index?: number;
 }
 
-/** After sorting, the node that was asked from is looked for among this many. */
-const OWN_NODE_DEPTH = 10;
+type Found = StoredQuery & { readonly index: number };
 
 @Injectable()
 export class PreparedQueryService {
   private readonly failover: QueryFailover;
 
   constructor(
-    private readonly topics: TopicReads,
+    @Inject(VIEW) private readonly view: View,
     private readonly entryWrites: EntryWrites,
     @Inject(QUERY_RESOURCES) private readonly resources: QueryResources,
     @Inject(REMOTE_CATALOGS) remote: RemoteCatalogs,
@@ -141,9 +143,10 @@ export class PreparedQueryService {
     );
   }
 
-  async explain(idOrName: string, isStale: boolean, caller: Caller, hasTenants: boolean): Promise<Once> {
-    const found = await this.find(idOrName, isStale && this.topics.allowsStale(caller));
-    const grant = await caller.grant();
+  async explain(idOrName: string, isStale: boolean, call: ReadingCall, hasTenants: boolean): Promise<Once | Forward> {
+    const found = await this.find(call, idOrName, isStale);
+    if (found instanceof Forward) return found;
+    const grant = await call.caller.grant();
     if (!found) throw notFound('Query not found');
     enforceRead(grant, found.query);
     return { index: found.index, value: { Query: visibleJson(found, grant, hasTenants) } };
@@ -153,10 +156,11 @@ export class PreparedQueryService {
     idOrName: string,
     execution: Execution,
     isStale: boolean,
-    caller: Caller,
+    call: ReadingCall,
     hasTenants: boolean,
-  ): Promise<Once> {
-    const executed = await this.run(idOrName, execution, isStale, caller);
+  ): Promise<Once | Forward> {
+    const executed = await this.run(idOrName, execution, isStale, call);
+    if (executed instanceof Forward) return executed;
     if (!executed) throw notFound('Query not found');
     const { index, query, instances, datacenter, peer, failovers } = executed;
     const nodes = instances.map((row) => healthJson(row, hasTenants));
@@ -164,7 +168,7 @@ export class PreparedQueryService {
     return {
       index,
       headers: protectionHeaders(instances),
-      isFiltered: executed.isFiltered && isToldOfHidden(await caller.grant()),
+      isFiltered: executed.isFiltered && isToldOfHidden(await call.caller.grant()),
       value: {
         Service: query.Service.Service,
         ...tenantJson(tenantOf(instances[0]?.service.service ?? serviceOf(query.Service) ?? NO_NAME), hasTenants),
@@ -177,75 +181,87 @@ export class PreparedQueryService {
     };
   }
 
-  /** Undefined: there is no such query. */
+  /** Undefined: there is no such query. The read of its definition takes the fence for all further rows. */
   async run(
     idOrName: string,
     execution: Execution,
-    acceptsStale: boolean,
-    caller: Caller,
-  ): Promise<ExecutedQuery | undefined> {
-    const isStale = acceptsStale && this.topics.allowsStale(caller);
-    if (!isStale && this.topics.isAtClient) await this.forwardEarly(idOrName, execution, caller);
-    const found = await this.find(idOrName, isStale, execution.agentNode);
-    if (!found) return undefined;
-    if (found.query.Token === '') return this.runAs(caller, found, execution, isStale);
+    isStale: boolean,
+    call: ReadingCall,
+  ): Promise<ExecutedQuery | undefined | Forward> {
+    if (!isStale && this.view.isPartial && (await this.isLeftToServers(idOrName, execution, call))) return TO_SERVER;
+    const found = await this.find(call, idOrName, isStale, execution.agentNode);
+    if (!found || found instanceof Forward) return found;
+    if (found.query.Token === '') return this.runAs(call.caller, found, execution, isStale, call);
     // The query's own token wins, so that users without rights can run it. It lends them instances, but no credentials.
-    const executed = await this.runAs(caller.as(found.query.Token), found, execution, isStale);
-    return { ...executed, instances: executed.instances.map(instanceWithoutCredentials) };
+    const executed = await this.runAs(call.caller.as(found.query.Token), found, execution, isStale, call);
+    if (executed instanceof Forward) return executed;
+    return { ...executed, instances: executed.instances.map(instanceWithoutCredentials), selectionIndex: undefined };
   }
 
+  /** A client agent reaches neither peers nor other datacenters. */
   private async runAs(
     runner: Caller,
-    { index, query }: StoredQuery & { readonly index: number },
+    { index, query }: Found,
     execution: Execution,
     isStale: boolean,
-  ): Promise<ExecutedQuery> {
+    call: ReadingCall,
+  ): Promise<ExecutedQuery | Forward> {
+    const select = (service: ServiceQuery) => this.select(service, execution, true, call, runner);
     const request: FailoverRequest = {
       service: query.Service,
       limit: execution.limit,
       connect: execution.connect,
       consistency: isStale ? 'stale' : 'linearizable',
       token: () => tokenAbroad(runner),
-      selectHere: async (service) => (await this.select(service, execution, isStale, runner)).instances,
+      selectHere: async (service) => (await answeredHere<Selection>(select(service))).instances,
     };
     if (query.Service.SamenessGroup !== '') {
+      if (this.view.isPartial) return TO_SERVER;
       const isSorted = (execution.near || query.Service.Near) !== '';
-      return { index, query, ...(await this.inGroup(request, isStale)), isSorted, isFiltered: false };
+      return { index, query, ...(await this.inGroup(request)), isSorted, isFiltered: false };
     }
-    const { near, instances, isHealthy, isFiltered } = await this.select(query.Service, execution, isStale, runner);
+    const selection = await select(query.Service);
+    if (selection instanceof Forward) return selection;
+    const { near, instances, isHealthy, isFiltered } = selection;
     const { Peer: peer } = query.Service;
     const here = { instances, datacenter: peer === '' ? this.local.datacenter : '', peer, failovers: 0 };
     const isSorted = near !== '';
-    if (isHealthy) return { index, query, ...here, isSorted, isFiltered };
-    if (hasFailover(query.Service)) this.topics.requireServer();
+    const selectionIndex = selection.index && !isFiltered ? Math.max(index, selection.index) : undefined;
+    if (isHealthy) return { index, query, ...here, isSorted, isFiltered, selectionIndex };
+    if (this.view.isPartial && hasFailover(query.Service)) return TO_SERVER;
     const elsewhere = await this.failover.search(request, here);
     return { index, query, ...elsewhere, isFiltered, isSorted: isSorted && elsewhere.instances === instances };
   }
 
   /** Call it after `run`, which has waited for the view. */
-  async hasNamesBelow(name: string): Promise<boolean> {
-    return (await this.topics.read(QUERIES, true, (tables) => isAboveQuery(tables, name))).value;
+  hasNamesBelow(name: string, call: ReadingCall): Promise<boolean | Forward> {
+    return readRows(call, this.view, QUERIES, true, (tables) => isAboveQuery(tables, name));
   }
 
-  /** Throws if a stale run needs a server, so that such a query spends none of the servers' rate limit on fences. */
-  private async forwardEarly(idOrName: string, execution: Execution, caller: Caller): Promise<void> {
-    const service = (await this.find(idOrName, true, execution.agentNode))?.query.Service;
-    if (service && (hasFailover(service) || service.Peer !== '' || service.SamenessGroup !== ''))
-      await this.run(idOrName, execution, true, caller);
+  /** Returns whether a stale run needs a server, so that such a query spends none of the servers' rate limit on fences. */
+  private async isLeftToServers(idOrName: string, execution: Execution, call: ReadingCall): Promise<boolean> {
+    const found = await this.find(call, idOrName, true, execution.agentNode);
+    if (!found || found instanceof Forward) return found !== undefined;
+    const { Service: service } = found.query;
+    const mayLeave = hasFailover(service) || service.Peer !== '' || service.SamenessGroup !== '';
+    return mayLeave && (await this.run(idOrName, execution, true, call)) instanceof Forward;
   }
 
-  private async inGroup(request: FailoverRequest, isStale: boolean): Promise<Located> {
-    this.topics.requireServer();
+  private inGroup(request: FailoverRequest): Promise<Located> {
     const name = serviceOf(request.service);
-    const { value: places } = await this.topics.read(EXPORT_TOPICS, isStale, (tables) =>
-      name === undefined ? [] : groupPlaces(tables, name, request.service.SamenessGroup),
-    );
+    const places = name === undefined ? [] : groupPlaces(this.view.tables, name, request.service.SamenessGroup);
     if (!places) throw serverError(NO_GROUP);
     return searchGroup(request, places, this.local.datacenter);
   }
 
   /** The instances that a query selects and the token may read, in this datacenter or of a peer. */
-  async select(service: ServiceQuery, execution: Execution, isStale: boolean, caller: Caller): Promise<Selection> {
+  async select(
+    service: ServiceQuery,
+    execution: Execution,
+    isStale: boolean,
+    call: ReadingCall,
+    caller = call.caller,
+  ): Promise<Selection | Forward> {
     const { random, peers } = this;
     const limited = (all: readonly CheckServiceNode[]): readonly CheckServiceNode[] =>
       execution.limit > 0 ? all.slice(0, execution.limit) : all;
@@ -254,16 +270,17 @@ export class PreparedQueryService {
     if (name === undefined) return { near: '', instances: [], isHealthy: false, isFiltered: false };
     const tenant = tenantOf(name);
     if (service.Peer !== '') {
-      this.topics.requireServer();
+      if (this.view.isPartial) return TO_SERVER;
       const imported = await peers.instances(service.Peer, { service: name, connect }, caller);
       const selected = selectImported(imported, service, random);
       return { near: '', instances: limited(selected), isHealthy: hasHealthy(selected), isFiltered: false };
     }
-    const grant = await caller.grant();
-    const { authorizer } = grant;
     const wanted = execution.near || service.Near;
     const topics = instanceTopics(name, { connect, isSorted: wanted !== '' });
-    const { value } = await this.topics.read(topics, isStale && this.topics.allowsStale(caller), async (all) => {
+    const isPlain = !connect && execution.limit <= 0 && (wanted === '' || wanted === '_agent');
+    return readRows(call, this.view, topics, isStale, async (all) => {
+      const grant = await caller.grant();
+      const { authorizer } = grant;
       const own = inTenant(all, tenant);
       const tables = authorizer.isUnlimited ? own : tablesWith(name, new VisibleTables(own, authorizer), grant);
       const near = this.nodeOf(tables, wanted, execution, tenant.partition);
@@ -271,22 +288,22 @@ export class PreparedQueryService {
       const visible = selectIn(tables);
       const isFiltered = tables instanceof VisibleTables && tables.hasHidden && selectIn(own).length > visible.length;
       if (isFiltered) grant.noteLacks?.(tables.lacks);
-      return { near, isFiltered, instances: await this.sorted(tables, visible, near) };
+      const index = isPlain ? rowsIndex(all, name) : 0;
+      const instances = await sortedNear(this.resources, tables, visible, near);
+      return { near, isFiltered, index, instances: limited(instances), isHealthy: hasHealthy(instances) };
     });
-    const { near, instances, isFiltered } = await value;
-    return { near, isFiltered, instances: limited(instances), isHealthy: hasHealthy(instances) };
   }
 
-  private async find(
+  private find(
+    call: ReadingCall,
     idOrName: string,
     isStale: boolean,
     agentNode?: string,
-  ): Promise<(StoredQuery & { readonly index: number }) | undefined> {
-    const { value } = await this.topics.read(QUERIES, isStale, (tables) => {
+  ): Promise<Found | undefined | Forward> {
+    return readRows(call, this.view, QUERIES, isStale, (tables) => {
       const found = findQuery(tables, idOrName, this.segmentOf(tables, agentNode));
       return found && { ...found, index: entries(tables, PREPARED_QUERY).index };
     });
-    return value;
   }
 
   private segmentOf(tables: ReadTables, agentNode = this.local.nodeName): string | undefined {
@@ -306,19 +323,6 @@ export class PreparedQueryService {
     if (clientAddress === '') return NO_NAME;
     for (const node of tables.nodes.rows()) if (node.address === clientAddress) return node.node;
     return NO_NAME;
-  }
-
-  private async sorted(
-    tables: ReadTables,
-    instances: readonly CheckServiceNode[],
-    near: StoredName,
-  ): Promise<readonly CheckServiceNode[]> {
-    if (near === '') return instances;
-    const run = new QueryRun(this.resources, () => true);
-    const sorted = [...(await sortNear(run, tables, near, instances, ({ node }) => node.node))];
-    const own = sorted.slice(0, OWN_NODE_DEPTH).findIndex(({ node }) => node.node.toLowerCase() === near.toLowerCase());
-    if (own > 0) [sorted[0], sorted[own]] = [sorted[own]!, sorted[0]!];
-    return sorted;
   }
 
   private async write(query: PreparedQuery, isUpdate: boolean, by: Requester, hasTenants: boolean): Promise<void> {

@@ -1,6 +1,7 @@
 import { may, missingFor, toRead, type Authorizer, type Grant } from '@tribune/acl';
 import { mayReadImported, type PeerReads, type RemoteCatalogs } from '@tribune/federation';
 import { decodeJson, serviceQuery, type ServiceQuery } from '@tribune/http-api';
+import { Forward, unlessForwarded } from '@tribune/pipeline';
 import { messageOf } from '@tribune/platform';
 import {
   inPartitionOf,
@@ -60,6 +61,7 @@ import { serviceNameProjection } from '../../watch/projections/service-names';
 import { needsOf } from '../../watch/watch-lacks';
 import { instancesOf } from '../health/instances';
 import { withApiErrors } from './api-errors';
+import type { Forwarding } from './methods';
 import type { List, RowKind } from './pages';
 import type { Coverage, PublicState } from './public-state';
 import { checkDeregistration, registerCommand } from './registration';
@@ -76,7 +78,7 @@ const VIRTUAL_ADDRESSES: readonly Topic[] = [
 const CATALOG: readonly Topic[] = [{ kind: 'catalog' }];
 
 /** `catalog.v1`: reads from the view, writes as commands, watches with a shared log of changes. */
-export class PublicCatalog implements CatalogApi {
+export class PublicCatalog implements Forwarding<CatalogApi> {
   constructor(
     private readonly datacenter: string,
     private readonly collaborators: {
@@ -103,13 +105,13 @@ export class PublicCatalog implements CatalogApi {
     return this.write({ type: 'deregister', node, serviceId, checkId, lasts: true }, message);
   }
 
-  listServices(options: ListOptions = {}): Promise<List<ServiceSummary>> {
+  listServices(options: ListOptions = {}): Promise<List<ServiceSummary> | Forward> {
     return this.list(options, SERVICES, 'services', (tables) =>
       [...listServices(tables).value].map(([service, tags]) => ({ service, tags })),
     );
   }
 
-  listNodes({ node, ...options }: NodesQuery = {}): Promise<List<Node>> {
+  listNodes({ node, ...options }: NodesQuery = {}): Promise<List<Node> | Forward> {
     if (node === undefined) return this.list(options, NODES, 'nodes', (tables) => listNodes(tables).value);
     const findMissing: FindMissing = ({ authorizer }) => missingFor.node(authorizer, node);
     const scope = { consistency: options.consistency, tenant: tenantOf(node), findMissing };
@@ -123,22 +125,23 @@ export class PublicCatalog implements CatalogApi {
     kind: RowKind<Row>,
     rows: 'services' | 'nodes',
     query: (tables: ReadTables) => readonly Row[],
-  ): Promise<List<Row>> {
+  ): Promise<List<Row> | Forward> {
     const { state } = this.collaborators;
     const { consistency, tenant = DEFAULT_TENANT } = options;
     const scope = { consistency, tenant, findMissing: missingAmong(rows, tenant) };
     return state.list(options, { kind, read: () => state.read(CATALOG, scope, query) });
   }
 
-  instances(query: InstancesQuery): Promise<List<CheckServiceNode>> {
-    const read = async (): Promise<List<CheckServiceNode>> => {
-      const found = await this.found(query);
-      return { ...found, value: nearestFirst(found.value, query.locality ?? null, localityOf) };
-    };
+  instances(query: InstancesQuery): Promise<List<CheckServiceNode> | Forward> {
+    const read = (): Promise<List<CheckServiceNode> | Forward> =>
+      unlessForwarded(this.found(query), (found) => ({
+        ...found,
+        value: nearestFirst(found.value, query.locality ?? null, localityOf),
+      }));
     return this.collaborators.state.list(query, { kind: INSTANCES, read });
   }
 
-  private async found(query: InstancesQuery): Promise<Revisioned<readonly CheckServiceNode[]>> {
+  private async found(query: InstancesQuery): Promise<List<CheckServiceNode> | Forward> {
     const { service, address, consistency } = query;
     const tenant = service === '' ? (query.tenant ?? DEFAULT_TENANT) : undefined;
     const scope = { consistency, tenant, findMissing: tenant ? missingAmong('services', tenant) : missingOf(service) };
@@ -164,7 +167,7 @@ export class PublicCatalog implements CatalogApi {
   }
 
   /** A client agent does not have the exports and the instances of all members, so it asks a server. */
-  private shared(query: InstancesQuery): Promise<Revisioned<readonly CheckServiceNode[]>> {
+  private shared(query: InstancesQuery): Promise<List<CheckServiceNode> | Forward> {
     const { remote, state } = this.collaborators;
     if (query.service === '' || query.ingress || query.apiGateway)
       throw invalidArgument(
@@ -177,18 +180,20 @@ export class PublicCatalog implements CatalogApi {
     return state.read(GATEWAY_TOPICS, { consistency }, (tables, grant) => sharedInstances(tables, grant, query));
   }
 
-  async executeQuery(given: QueryExecution): Promise<QueryResponse> {
+  async executeQuery(given: QueryExecution): Promise<QueryResponse | Forward> {
     const { query, serviceJson, limit = 0, connect = false, clientAddress = '' } = given;
     const isStale = given.consistency === 'stale';
     const { queries, state, view } = this.collaborators;
     // Who names the datacenter is elsewhere, so that its own agent has no distance to the instances.
-    const elsewhere = given.datacenter === undefined ? {} : { agentNode: '' };
-    const execution = { limit, connect, near: '', clientAddress, ...elsewhere };
+    const agentNode = given.datacenter === undefined ? state.caller.origin.node || undefined : '';
+    const execution = { limit, connect, near: '', clientAddress, agentNode };
     if (serviceJson !== undefined) {
       const service = serviceFrom(serviceJson, hasTenants(this.collaborators.view.tables), given.tenant);
-      const { instances, isFiltered } = await withApiErrors(() =>
-        queries.select({ ...service, Near: '' }, execution, isStale, state.caller),
+      const selection = await withApiErrors(() =>
+        queries.select({ ...service, Near: '' }, execution, isStale, state.call),
       );
+      if (selection instanceof Forward) return selection;
+      const { instances, isFiltered } = selection;
       return {
         revision: view.revision,
         value: this.result(service.Service, instances),
@@ -196,14 +201,17 @@ export class PublicCatalog implements CatalogApi {
       };
     }
     if (query === '') throw invalidArgument('query', 'is empty');
-    const executed = await withApiErrors(() => queries.run(query, execution, isStale, state.caller));
-    const hasNamesBelow = !executed?.instances.length && (await withApiErrors(() => queries.hasNamesBelow(query)));
+    const executed = await withApiErrors(() => queries.run(query, execution, isStale, state.call));
+    if (executed instanceof Forward) return executed;
+    const hasNamesBelow =
+      !executed?.instances.length && (await withApiErrors(() => queries.hasNamesBelow(query, state.call)));
+    if (hasNamesBelow instanceof Forward) return hasNamesBelow;
     const response = { revision: view.revision, ...(hasNamesBelow && { hasNamesBelow }) };
     if (!executed) return { ...response, value: undefined };
-    const { instances, isSorted, datacenter, failovers } = executed;
+    const { instances, isSorted, datacenter, failovers, selectionIndex } = executed;
     const { Service, DNS } = executed.query;
     const order = { isSorted, ...(Service.Near === '_ip' && { isNearClient: true as const }) };
-    const found = { ...order, dnsTtl: DNS.TTL, datacenter, failovers };
+    const found = { ...order, dnsTtl: DNS.TTL, datacenter, failovers, ...(selectionIndex && { selectionIndex }) };
     return {
       ...response,
       value: { ...this.result(Service.Service, instances), ...found },
@@ -211,7 +219,7 @@ export class PublicCatalog implements CatalogApi {
     };
   }
 
-  async virtualAddress(service: StoredName, peer = ''): Promise<string> {
+  async virtualAddress(service: StoredName, peer = ''): Promise<string | Forward> {
     if (service === '') throw invalidArgument('service', 'is empty');
     const addressOf = ({ entries }: ReadTables, { authorizer }: Grant): string => {
       const isAllowed =
@@ -222,7 +230,7 @@ export class PublicCatalog implements CatalogApi {
           : entries.get(PEER_ADDRESS, peerAddressName(inPartitionOf(service, localName(peer)), service));
       return entry && isAllowed ? (JSON.parse(entry.value) as string) : '';
     };
-    return (await this.collaborators.state.readAll(VIRTUAL_ADDRESSES, addressOf, true)).value;
+    return unlessForwarded(this.collaborators.state.readAll(VIRTUAL_ADDRESSES, addressOf, true), ({ value }) => value);
   }
 
   listDatacenters(): Promise<readonly string[]> {

@@ -1,16 +1,17 @@
 import type { KnownReach } from '@tribune/http-api';
 import {
-  answeredHere,
   LOCAL,
   type Caller,
   type Demand,
   type DirectQuery,
+  type Forward,
   type Operation,
   type Outcome,
   type Reader,
   type ReadOptions,
 } from '@tribune/pipeline';
 import { DEFAULT_TENANT, type Tenant } from '@tribune/tenancy';
+import { isOtherTenant } from '../../http/request-tenant';
 import { callTenant, type CallTenant } from './call-tenant';
 
 /** What has been decoded of a call. */
@@ -24,7 +25,6 @@ export interface DecodedCall {
   readonly demand: Demand;
   /** The parts of a tenant that an application names. The agent's own calls have stored names, and none. */
   readonly named: Partial<Tenant> | undefined;
-  readonly hasTenants: boolean;
   /** How a client agent tries to answer the call before it asks a server. */
   readonly atAgent?: Operation['atAgent'];
   /** Runs the method on this agent. */
@@ -48,7 +48,7 @@ export class GrpcCall implements Operation {
   readonly rejection = undefined;
   /** The latest query had nothing to wait for. */
   hasReadAtOnce = false;
-  hasProposed = false;
+  readonly decodeWith: Operation['decodeWith'];
   private reader: Reader | undefined;
 
   constructor(private readonly decoded: DecodedCall) {
@@ -56,17 +56,17 @@ export class GrpcCall implements Operation {
     this.isRead = decoded.isRead;
     this.datacenter = decoded.datacenter;
     this.caller = decoded.caller;
-    this.decode(decoded.hasTenants);
+    const { named, caller } = decoded;
+    this.decodeWith =
+      named &&
+      ((hasTenants) => {
+        this.hasTenants = hasTenants;
+        this.tenantOfCall = callTenant(named, hasTenants, caller);
+      });
   }
 
-  decodeWithTenants(): void {
-    this.decode(true);
-  }
-
-  private decode(hasTenants: boolean): void {
-    const { named, caller } = this.decoded;
-    this.hasTenants = hasTenants && named !== undefined;
-    this.tenantOfCall = named && callTenant(named, hasTenants, caller);
+  get asksForTenants(): boolean {
+    return isOtherTenant(this.decoded.named ?? {});
   }
 
   get tenant(): Tenant {
@@ -114,9 +114,9 @@ export class GrpcCall implements Operation {
   }
 
   /** Sends a query through the rest of the pipeline. */
-  read<Response>(query: DirectQuery<Response>, options: ReadOptions): Promise<Response> {
+  async read<Response>(query: DirectQuery<Response>, options: ReadOptions): Promise<Response | Forward> {
     const outcome = this.reader!(this, query, options);
     this.hasReadAtOnce = !(outcome instanceof Promise);
-    return answeredHere(outcome);
+    return outcome as Promise<Response | Forward>;
   }
 }

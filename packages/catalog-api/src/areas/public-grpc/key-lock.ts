@@ -1,12 +1,14 @@
 import { enforce, toWrite } from '@tribune/acl';
-import { LEFT_TO_SERVERS } from '@tribune/pipeline';
+import { answeredHere, Forward, TO_SERVER } from '@tribune/pipeline';
 import { sleep, type Clock } from '@tribune/platform';
 import {
   ApiError,
   callerLeft,
   isAwaited,
   type KvTxnOp,
+  type KvTxnOutcome,
   type LockRequest,
+  type Revisioned,
   type Sender,
   type Topic,
 } from '@tribune/protocol';
@@ -75,24 +77,27 @@ export class KeyLock {
   }
 
   /** A client agent has no sessions, so it only takes a lock that is free, and leaves everything else to a server. */
-  async acquireAtAgent({ value }: LockRequest): Promise<number> {
+  async acquireAtAgent({ value }: LockRequest): Promise<number | Forward> {
     const { kv } = this.parts;
-    const known = await kv.get(this.key, { consistency: 'stale' }).catch(() => undefined);
-    const { value: entry } = known && !known.value?.session ? known : await kv.get(this.key);
+    const known = await kv.get(this.key, { consistency: 'stale' }).catch(() => TO_SERVER);
+    const current = known instanceof Forward || known.value?.session ? await kv.get(this.key) : known;
+    if (current instanceof Forward) return TO_SERVER;
+    const { value: entry } = current;
     await this.requireCaller();
     const isFree = !entry || (entry.session === '' && entry.flags === LOCK_FLAGS);
     const fencingToken = isFree ? await this.take(entry?.modifyIndex ?? 0, value) : undefined;
-    if (fencingToken === undefined) throw LEFT_TO_SERVERS;
-    return fencingToken;
+    return fencingToken ?? TO_SERVER;
   }
 
   /** Resolves with whether the session has held the lock. Without a fencing token, it ends the present acquisition. */
-  async release(fencingToken: number): Promise<boolean> {
+  async release(fencingToken: number): Promise<boolean | Forward> {
     const [key, session] = [this.key, this.holder.id];
     for (let isStale = true; ; isStale = false) {
-      const outcome = await this.parts.kv.txn([
+      const index = fencingToken || (await this.presentIndex(isStale));
+      if (index instanceof Forward) return TO_SERVER;
+      const outcome = await this.write([
         { verb: 'check-session', key, session },
-        { verb: 'check-index', key, index: fencingToken || (await this.presentIndex(isStale)) },
+        { verb: 'check-index', key, index },
         { verb: 'unlock', key, value: new Uint8Array(0), flags: LOCK_FLAGS, session },
       ]);
       if (outcome.committed) return true;
@@ -105,11 +110,17 @@ export class KeyLock {
   }
 
   /** The transaction checks the index, so a stale one costs only a second attempt. */
-  private async presentIndex(isStale: boolean): Promise<number> {
-    const { value: entry } = await this.parts.kv.get(this.key, isStale ? { consistency: 'stale' } : {});
+  private async presentIndex(isStale: boolean): Promise<number | Forward> {
+    const found = await this.parts.kv.get(this.key, isStale ? { consistency: 'stale' } : {});
+    if (found instanceof Forward) return found;
+    const { value: entry } = found;
     if (isStale && entry?.session !== this.holder.id) return this.presentIndex(false);
     await this.requireCaller();
     return entry?.modifyIndex ?? 0;
+  }
+
+  private write(operations: readonly KvTxnOp[]): Promise<KvTxnOutcome> {
+    return answeredHere<KvTxnOutcome>(this.parts.kv.txn(operations));
   }
 
   private async requireCaller(): Promise<void> {
@@ -117,7 +128,7 @@ export class KeyLock {
   }
 
   private async read(isStale: boolean): Promise<Obstacle | number> {
-    const { value } = await this.parts.state.readAll(
+    const read = this.parts.state.readAll(
       this.topics,
       (tables, grant) => {
         enforce(grant, toWrite.key(this.key));
@@ -125,7 +136,7 @@ export class KeyLock {
       },
       isStale,
     );
-    return value;
+    return (await answeredHere<Revisioned<Obstacle | number>>(read)).value;
   }
 
   /** Returns the key's modify index if the session can take it, which is 0 for a missing key. */
@@ -143,7 +154,7 @@ export class KeyLock {
     const lock: KvTxnOp = { verb: 'lock', key, value, flags: LOCK_FLAGS, session: holder.id };
     // A write that changes nothing keeps the key's index, which an earlier `Unlock` that is still under way may name.
     const isHeld = this.parts.view.tables.kv.get(key)?.session === holder.id;
-    const outcome = await this.parts.kv.txn([unchanged, ...(isHeld ? [{ ...lock, flags: 0n }] : []), lock]);
+    const outcome = await this.write([unchanged, ...(isHeld ? [{ ...lock, flags: 0n }] : []), lock]);
     if (outcome.committed) return outcome.results.at(-1)?.modifyIndex ?? outcome.revision;
     const { what } = outcome.errors[0]!;
     if (isDenial(what) || !OVERTAKEN.test(what)) throw failureOf(what);

@@ -1,6 +1,7 @@
 import { missingFor, toList, toRead } from '@tribune/acl';
 import { VERSIONS, VERSIONS_MAX } from '@tribune/http-api';
 import type { KvEntry } from '@tribune/model';
+import { answeredHere, unlessForwarded, type Forward } from '@tribune/pipeline';
 import {
   ApiError,
   invalidArgument,
@@ -43,6 +44,7 @@ import { entryAfter, type RowVersion } from '../history/row-version';
 import type { KeyHistory } from '../kv/history/key-history';
 import { appliedWithoutResults, deniedRead, READ_TOO_LARGE, resultsOfRead, resultsOfWrite } from '../txn/txn-results';
 import { withApiErrors } from './api-errors';
+import type { Forwarding } from './methods';
 import type { List, RowKind } from './pages';
 import type { PublicState } from './public-state';
 import { ENTRIES, KEYS } from './row-kinds';
@@ -54,7 +56,7 @@ const READ_BYTES_MAX = 32 << 20;
 const NO_BYTES = new Uint8Array(0);
 
 /** `kv.v1`: reads from the view, writes as commands, watches with a shared log of changes. */
-export class PublicKv implements KvApi {
+export class PublicKv implements Forwarding<KvApi> {
   constructor(
     private readonly collaborators: {
       readonly state: PublicState;
@@ -63,7 +65,7 @@ export class PublicKv implements KvApi {
     },
   ) {}
 
-  async get(key: StoredName, { revision, ...options }: KvGet = {}): Promise<Revisioned<KvEntry | undefined>> {
+  async get(key: StoredName, { revision, ...options }: KvGet = {}): Promise<Revisioned<KvEntry | undefined> | Forward> {
     checkKey('key', key);
     if (revision !== undefined) return { revision, value: await this.entryAt(key, revision) };
     return this.collaborators.state.readKeys(key, options, (tables) => kvGet(tables, key).value, toRead.key(key));
@@ -103,11 +105,11 @@ export class PublicKv implements KvApi {
     return { revision, deleted: succeeded(outcome) };
   }
 
-  list(request: KvList): Promise<List<KvEntry>> {
+  list(request: KvList): Promise<List<KvEntry> | Forward> {
     return this.listed(request, ENTRIES, (tables) => kvList(tables, request.prefix).value);
   }
 
-  listKeys(request: KvList & { readonly separator?: string }): Promise<List<StoredName>> {
+  listKeys(request: KvList & { readonly separator?: string }): Promise<List<StoredName> | Forward> {
     return this.listed(request, KEYS, (tables) => kvKeys(tables, request.prefix, request.separator ?? '').value);
   }
 
@@ -115,13 +117,17 @@ export class PublicKv implements KvApi {
     request: KvList,
     kind: RowKind<Row>,
     query: (tables: ReadTables) => readonly Row[],
-  ): Promise<List<Row>> {
+  ): Promise<List<Row> | Forward> {
     const { state } = this.collaborators;
     const { prefix, consistency } = request;
     const findMissing: FindMissing = ({ authorizer }) => missingFor.keys(authorizer, prefix);
-    const read = (past?: ReadTables): Promise<List<Row>> =>
+    const read = (past?: ReadTables): Promise<List<Row> | Forward> =>
       state.readKeys(prefix, { consistency, findMissing }, query, toList.keys(prefix), past);
-    return state.list(request, { kind, read, readAt: async (revision) => read(await this.keysAt(prefix, revision)) });
+    return state.list(request, {
+      kind,
+      read,
+      readAt: async (revision) => answeredHere<List<Row>>(read(await this.keysAt(prefix, revision))),
+    });
   }
 
   private async keysAt(prefix: StoredName, revision: number): Promise<ReadTables> {
@@ -138,7 +144,7 @@ export class PublicKv implements KvApi {
     checkValue('value', value, this.collaborators.valueBytesMax);
   }
 
-  async txn(operations: readonly KvTxnOp[], { message }: Reasoned = {}): Promise<KvTxnOutcome> {
+  async txn(operations: readonly KvTxnOp[], { message }: Reasoned = {}): Promise<KvTxnOutcome | Forward> {
     if (operations.length === 0) throw invalidArgument('ops', 'is empty');
     if (operations.length > KV_TXN_OPERATIONS_MAX)
       throw invalidArgument('ops', `has more than ${KV_TXN_OPERATIONS_MAX} operations`);
@@ -152,15 +158,17 @@ export class PublicKv implements KvApi {
       : this.writeTxn(commands, message);
   }
 
-  private async readTxn(operations: readonly TxnOperation[], topics: readonly Topic[]): Promise<KvTxnOutcome> {
-    const { revision, value } = await this.collaborators.state.readAll(topics, (tables, grant) => {
+  private readTxn(operations: readonly TxnOperation[], topics: readonly Topic[]): Promise<KvTxnOutcome | Forward> {
+    const read = this.collaborators.state.readAll(topics, (tables, grant) => {
       const outcome = deniedRead(grant, operations, tables) ?? readTxn(tables, operations);
       return { ...outcome, results: resultsOfRead(outcome, grant, READ_BYTES_MAX) };
     });
-    if (!value.results) throw new ApiError({ code: 'FAILED_PRECONDITION' }, READ_TOO_LARGE);
-    return value.errors.length > 0
-      ? { committed: false, revision, errors: value.errors }
-      : committed(revision, value.results);
+    return unlessForwarded(read, ({ revision, value }): KvTxnOutcome => {
+      if (!value.results) throw new ApiError({ code: 'FAILED_PRECONDITION' }, READ_TOO_LARGE);
+      return value.errors.length > 0
+        ? { committed: false, revision, errors: value.errors }
+        : committed(revision, value.results);
+    });
   }
 
   private async writeTxn(operations: readonly TxnOperation[], message: string | undefined): Promise<KvTxnOutcome> {

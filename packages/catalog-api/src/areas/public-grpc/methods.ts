@@ -1,5 +1,5 @@
 import { reachOf, type KnownReach, type Reach, type RequestCategory } from '@tribune/http-api';
-import type { Operation } from '@tribune/pipeline';
+import type { Forward, Operation } from '@tribune/pipeline';
 import type {
   CatalogApi,
   InDatacenter,
@@ -32,6 +32,13 @@ export interface Method<Args extends readonly unknown[] = never> {
 /** A new method of an API does not compile without its row. */
 export type Methods<Api> = {
   readonly [Name in keyof Api]: Api[Name] extends (...args: infer Args) => unknown ? Method<Args> : never;
+};
+
+/** The methods of an API at a client agent, which can find that it lacks the rows. */
+export type Forwarding<Api> = {
+  [Name in keyof Api]: Api[Name] extends (...args: infer Args) => Promise<infer Result>
+    ? (...args: Args) => Promise<Result | Forward>
+    : Api[Name];
 };
 
 const reach = (given: Reach): KnownReach => reachOf('GET', { summary: '', ...given });

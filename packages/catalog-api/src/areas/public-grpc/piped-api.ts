@@ -2,24 +2,22 @@ import { forOutages, type AccessControl } from '@tribune/acl';
 import {
   Caller,
   Forward,
-  LEFT_TO_SERVERS,
-  TO_SERVER,
   type Demand,
   type DirectQuery,
+  type Fallback,
   type Pipeline,
   type Deadlines,
 } from '@tribune/pipeline';
 import { ApiError, type Sender } from '@tribune/protocol';
-import type { Tenancy, Tenant } from '@tribune/tenancy';
+import type { Tenant } from '@tribune/tenancy';
 import { withApiErrors } from './api-errors';
 import { GrpcCall } from './grpc-call';
-import type { Method, Methods } from './methods';
+import type { Forwarding, Method, Methods } from './methods';
 
 export interface PipedApiParts {
   readonly pipeline: Pipeline;
   readonly deadlines: Deadlines;
   readonly access: AccessControl;
-  readonly tenancy: Tenancy;
   readonly firstState: () => Promise<unknown> | undefined;
 }
 
@@ -34,14 +32,16 @@ export interface Client {
 
 /** The places at which the methods of an API can run. */
 export interface Sources<Api> {
-  here(call: GrpcCall): Api;
+  here(call: GrpcCall): Forwarding<Api>;
   server(): Api;
   /** A client agent itself tries the calls whose values have at most this size. @default it tries none */
   readonly agentBytesMax?: number | undefined;
   /** Only an API whose methods can name a datacenter has this. */
-  datacenter?(call: GrpcCall): Api;
+  datacenter?(call: GrpcCall): Forwarding<Api>;
   /** Returns the query with which a client agent answers a call itself. */
   replica?: ((name: keyof Api, args: readonly unknown[]) => DirectQuery<unknown> | undefined) | undefined;
+  /** Takes the result of a call that a server has answered. */
+  answered?: ((name: keyof Api, args: readonly unknown[], result: unknown) => void) | undefined;
 }
 
 type AnyMethod = Method<readonly unknown[]>;
@@ -56,7 +56,8 @@ export function pipedApi<Api>(methods: Methods<Api>, sources: Sources<Api>, clie
   const origin = { node: sender.node, address: sender.address, message: '' };
   const invoke = async (name: keyof Api, method: AnyMethod, args: readonly unknown[]): Promise<unknown> => {
     if (isGateway && method.isWatch) await parts.firstState();
-    const runAt = (api: Api): unknown => (api[name] as (...given: readonly unknown[]) => unknown)(...args);
+    const runAt = (api: Api | Forwarding<Api>): unknown =>
+      (api[name] as (...given: readonly unknown[]) => unknown)(...args);
     const demand = new CallDemand(name as string, method, args, sender);
     const atAgent = demand.bodyBytes <= (sources.agentBytesMax ?? -1) ? method.atAgent?.(...args) : undefined;
     const call = new GrpcCall({
@@ -69,16 +70,20 @@ export function pipedApi<Api>(methods: Methods<Api>, sources: Sources<Api>, clie
       datacenter: method.place?.(...args)?.datacenter ?? '',
       caller: new Caller(client.token(), method.isRead ? readers : parts.access, origin),
       named,
-      hasTenants: parts.tenancy.hasTenants,
       run: (own) => (method.isWait && !atAgent ? new Detached(runAt(sources.here(own))) : runAt(sources.here(own))),
       replicated: sources.replica?.(name, args),
     });
-    const running = withApiErrors(() => inTime(call, parts));
-    const outcome = await (atAgent ? running.catch((thrown: unknown) => afterFailure(call, thrown)) : running);
+    const outcome = await withApiErrors(() => inTime(call, parts));
     call.caller.account?.spendMs(rowsIn(outcome) * ROW_MS);
     if (outcome instanceof Detached) return outcome.result;
     if (!(outcome instanceof Forward)) return outcome;
-    if (outcome.to === 'server') return runAt(sources.server());
+    if (outcome.to === 'server') {
+      const asked = runAt(sources.server());
+      if (method.isWatch) return asked;
+      const result = await (outcome.fallback ? withFallback(asked as Promise<unknown>, outcome.fallback) : asked);
+      sources.answered?.(name, args, result);
+      return result;
+    }
     // The other datacenter gets stored names, so the token's tenant is that of this one.
     if (call.hasTenants) await call.caller.findTenant();
     return withApiErrors(() => runAt(sources.datacenter!(call)));
@@ -94,13 +99,15 @@ export function pipedApi<Api>(methods: Methods<Api>, sources: Sources<Api>, clie
   return api as Api;
 }
 
-/** A client agent that lacks something for a call, such as its token's tenant, leaves it to a server. */
-function afterFailure({ hasProposed, hasTenants }: GrpcCall, thrown: unknown): Forward {
-  const code = thrown instanceof ApiError ? thrown.code : undefined;
-  // The agent may not know yet that tenants are enabled, and that the token belongs to one.
-  if (thrown === LEFT_TO_SERVERS || (code === 'PERMISSION_DENIED' && !hasTenants)) return TO_SERVER;
-  if (!hasProposed && code !== 'UNAVAILABLE' && code !== 'RESOURCE_EXHAUSTED') return TO_SERVER;
-  throw thrown;
+/** Resolves with the agent's own answer if the server is lost. */
+function withFallback(asked: Promise<unknown>, fallback: Fallback): Promise<unknown> {
+  const instead = async (thrown: unknown): Promise<unknown> => {
+    const isLost = thrown instanceof ApiError && thrown.code === 'UNAVAILABLE';
+    return (isLost ? await fallback.insteadOf('failure') : undefined) ?? Promise.reject(thrown);
+  };
+  return new Promise(
+    (resolve, reject) => void asked.finally(fallback.onOutage(resolve)).catch(instead).then(resolve, reject),
+  );
 }
 
 /** Opens a watch at its first read. Unlike a generator, this adds no promises to each event of thousands of watchers. */

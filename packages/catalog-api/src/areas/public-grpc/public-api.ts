@@ -15,17 +15,26 @@ import {
   type LocalCalls,
   type MembershipApi,
   type PublicClient,
+  type QueryExecution,
+  type QueryResponse,
   type Sender,
   type SessionApi,
   type StateApi,
 } from '@tribune/protocol';
-import { EntryWrites, Fence, LeaderHold, LeaderWatch, Writes, type Permits } from '@tribune/replica';
-import { tenancyOf, type View } from '@tribune/state-store';
+import {
+  EntryWrites,
+  Fence,
+  LeaderHold,
+  LeaderWatch,
+  Writes,
+  type Permits,
+  type StoredAnswers,
+} from '@tribune/replica';
+import type { View } from '@tribune/state-store';
 import type { Tenancy, Tenant } from '@tribune/tenancy';
 import { catalogApiDefaults } from '../../http/options';
 import { PreparedQueryService } from '../prepared-query/prepared-query.service';
 import { createQueryResources } from '../../http/queries/query-run';
-import { TopicReads } from '../../http/answers/topic-reads';
 import { KeyHistory } from '../kv/history/key-history';
 import { Leases } from '../lease/leases';
 import { Renewals } from '../lease/renewals';
@@ -39,6 +48,7 @@ import type { PublicApiOptions } from './options';
 import { Pages } from './pages';
 import { pipedApi, type Client, type Sources } from './piped-api';
 import { PublicState } from './public-state';
+import { RepeatedQueries } from './repeated-queries';
 import { replicatedWatch } from './replicated-watches';
 import { PublicSessions } from './sessions';
 import type { CallTenant } from './call-tenant';
@@ -70,6 +80,8 @@ export interface PublicApiCollaborators {
   readonly servers?: PublicClient | undefined;
   /** What a client agent may answer from `view` after all. @default nothing */
   readonly permits?: Permits | undefined;
+  /** Only a client agent has them. */
+  readonly stored?: StoredAnswers | undefined;
   /** Fetches a token that is unknown here from the primary datacenter. @default this is the primary */
   readonly findToken?: ((secret: string) => Promise<void> | undefined) | undefined;
 }
@@ -100,17 +112,7 @@ export function createPublicApi(settings: PublicApiOptions, collaborators: Publi
   const remoteWatches = new SharedWatches();
   const entryWrites = new EntryWrites(writes, fence, access);
   const peers = new PeerReads(view, remote);
-  const queries = new PreparedQueryService(
-    new TopicReads(fence, view, permits ?? null),
-    entryWrites,
-    resources,
-    remote,
-    peers,
-    random,
-    clock,
-    logger,
-    options,
-  );
+  const queries = new PreparedQueryService(view, entryWrites, resources, remote, peers, random, clock, logger, options);
   const { watches = new Watches(collaborators) } = collaborators;
   const history = new KeyHistory(fence, collaborators.journal);
   const renewals = new Renewals(state, clock);
@@ -119,6 +121,8 @@ export function createPublicApi(settings: PublicApiOptions, collaborators: Publi
   const pages = new Pages(clock);
   const pipeline = createPipeline({
     ...{ datacenter, leaderHoldMs: options.leaderHoldMs, state, view, access, clock, random, permits, asksServers },
+    tenancy: collaborators.tenancy,
+    stored: collaborators.stored,
     limits: collaborators.clientLimits,
     fairness: fairnessOf(collaborators),
     findToken: collaborators.findToken,
@@ -126,8 +130,7 @@ export function createPublicApi(settings: PublicApiOptions, collaborators: Publi
   });
   const { guards } = pipeline;
   const deadlines = new Deadlines(clock, options.leaderHoldMs);
-  const { tenancy = tenancyOf(view) } = collaborators;
-  const parts = { pipeline, deadlines, access, tenancy, firstState: firstStateOf(view, clock) };
+  const parts = { pipeline, deadlines, access, firstState: firstStateOf(view, clock) };
   const own: Sender = { node: options.nodeName, address: '' };
   const stateOf = (call: GrpcCall): PublicState =>
     new PublicState({ leader, writes, watches, guards, pages, deadlines }, call);
@@ -137,7 +140,7 @@ export function createPublicApi(settings: PublicApiOptions, collaborators: Publi
     named?: Partial<Tenant>,
   ): Sources<LocalCalls<CatalogApi>> => ({
     here: (call) =>
-      inTenant<CatalogApi>(
+      inTenant(
         call,
         catalogInTenant,
         new PublicCatalog(datacenter, { view, fence, state: stateOf(call), queries, peers, remote }),
@@ -156,6 +159,15 @@ export function createPublicApi(settings: PublicApiOptions, collaborators: Publi
       );
     },
   });
+  const repeated = permits && new RepeatedQueries(options.nodeName, { view, resources, random });
+  const forDns: Pick<Sources<LocalCalls<CatalogApi>>, 'replica' | 'answered'> | undefined = repeated && {
+    replica: (name, args) =>
+      name === 'executeQuery'
+        ? repeated.queryFor(args[0] as QueryExecution)
+        : replicatedWatch({ view, guards }, name, args),
+    answered: (name, [execution], response) =>
+      name === 'executeQuery' && repeated.note(execution as QueryExecution, response as QueryResponse),
+  };
   const clientOf = (token: () => string, sender = own, named?: Partial<Tenant>): Client => ({ token, sender, named });
   const valueLimitFor = (sender: Sender | undefined): number => {
     const here = Math.min(options.valueBytesMax ?? KV_VALUE_BYTES_MAX, view.serverValueBytesMax ?? Infinity);
@@ -178,16 +190,14 @@ export function createPublicApi(settings: PublicApiOptions, collaborators: Publi
       );
     },
     dnsCatalogFor(token) {
-      const replica: Sources<LocalCalls<CatalogApi>>['replica'] =
-        permits && ((name, args) => replicatedWatch({ view, guards }, name, args));
       const client = { ...clientOf(token), isGateway: true };
-      return pipedApi(CATALOG_METHODS, Object.assign(catalogSources(token), { replica }), client, parts);
+      return pipedApi(CATALOG_METHODS, Object.assign(catalogSources(token), forDns), client, parts);
     },
     kvFor(token, sender, named) {
       const limit = valueLimitFor(sender);
       const sources: Sources<LocalCalls<KvApi>> = {
         here: (call) =>
-          inTenant<KvApi>(call, kvInTenant, new PublicKv({ state: stateOf(call), history, valueBytesMax: limit })),
+          inTenant(call, kvInTenant, new PublicKv({ state: stateOf(call), history, valueBytesMax: limit })),
         agentBytesMax: permits && Math.min(limit, COMMAND_BYTES_MAX),
         server: () => servers!.kvFor(token, sender && { ...sender, valueBytesMax: limit }, named),
       };
@@ -222,8 +232,8 @@ export function createPublicApi(settings: PublicApiOptions, collaborators: Publi
 }
 
 /** Returns an API that takes the names of this call. Without tenants, and for components, they are the stored ones. */
-const inTenant = <Api>(
+const inTenant = <Api, Local>(
   { tenantOfCall }: GrpcCall,
-  translate: (api: Api, tenant: CallTenant) => LocalCalls<Api>,
-  api: Api,
-): LocalCalls<Api> => (tenantOfCall ? translate(api, tenantOfCall) : (api as LocalCalls<Api>));
+  translate: (api: Api, tenant: CallTenant) => Local,
+  api: NoInfer<Api>,
+): Local => (tenantOfCall ? translate(api, tenantOfCall) : (api as unknown as Local));

@@ -1,5 +1,6 @@
 import { mayResumeKeys, missingFor, type Authorizer, type Grant, type Requirement } from '@tribune/acl';
 import {
+  answeredHere,
   hasHiddenRows,
   lacksIn,
   LINEARIZABLE,
@@ -7,6 +8,7 @@ import {
   rowsFor,
   type Caller,
   type DirectQuery,
+  type Forward,
   type GrantedRead,
   type Guards,
   type Deadlines,
@@ -72,7 +74,7 @@ export interface Listed {
 export class PublicState {
   constructor(
     private readonly collaborators: PublicStateCollaborators,
-    private readonly call: GrpcCall,
+    readonly call: GrpcCall,
   ) {}
 
   get caller(): Caller {
@@ -88,7 +90,7 @@ export class PublicState {
     topics: readonly Topic[],
     { consistency, tenant, findMissing }: ReadOptions & InTenant & Listed,
     query: (tables: ReadTables, grant: Grant) => T,
-  ): Promise<Revisioned<T>> {
+  ): Promise<Revisioned<T> | Forward> {
     const scope = { topics, tenant, crossesTenants: !tenant, access: { isFiltered: true } };
     return this.evaluate(scope, query, consistency === 'stale', { findMissing });
   }
@@ -100,7 +102,7 @@ export class PublicState {
     query: (tables: ReadTables) => T,
     requires: Requirement,
     past?: ReadTables,
-  ): Promise<Revisioned<T>> {
+  ): Promise<Revisioned<T> | Forward> {
     const topics = [{ kind: 'kvPrefix', prefix } as const, ...stagedTopics(this.caller.origin.node, prefix)];
     const scope = { topics, keys: prefix, tenant: tenantOf(prefix), access: { requires, isFiltered: true } };
     return this.evaluate(scope, query, consistency === 'stale', { past, findMissing });
@@ -111,19 +113,25 @@ export class PublicState {
     topics: readonly Topic[],
     query: (tables: ReadTables, grant: Grant) => T,
     isStale = false,
-  ): Promise<Revisioned<T>> {
+  ): Promise<Revisioned<T> | Forward> {
     return this.evaluate({ topics, crossesTenants: true, access: { isFiltered: false } }, query, isStale);
   }
 
   /** Reads a whole list, or the page that the request names. */
-  list<Row>(request: ReadOptions & PageOptions, listing: Listing<Row>): Promise<List<Row>> {
+  list<Row>(
+    request: ReadOptions & PageOptions,
+    listing: Omit<Listing<Row>, 'read'> & { read(): Promise<List<Row> | Forward> },
+  ): Promise<List<Row> | Forward> {
     if (!request.page) return listing.read();
     const { page, consistency, ...query } = request;
     // Each page needs the token, and a token with other permissions than before does not get the list that was kept for it.
     return this.authorize(undefined, consistency === 'stale' ? this.stale : LINEARIZABLE).then(
       ({ accessor, authorizer }) => {
         const scope = JSON.stringify([listing.kind.name, query, accessor, authorizer.id, this.caller.origin]);
-        return this.collaborators.pages.read(scope, page, listing);
+        return this.collaborators.pages.read(scope, page, {
+          ...listing,
+          read: () => answeredHere<List<Row>>(listing.read()),
+        });
       },
     );
   }
@@ -157,7 +165,9 @@ export class PublicState {
   private admit(requires: Requirement | undefined, options: typeof LOCAL): Promise<GrantedRead> {
     const access = { requires, isFiltered: false };
     return withApiErrors(() =>
-      this.call.read({ topics: [], crossesTenants: true, access, evaluate: (_tables, read) => read }, options),
+      answeredHere<GrantedRead>(
+        this.call.read({ topics: [], crossesTenants: true, access, evaluate: (_tables, read) => read }, options),
+      ),
     );
   }
 
@@ -170,7 +180,7 @@ export class PublicState {
     query: (tables: ReadTables, grant: Grant) => T,
     isStale: boolean,
     { past, findMissing }: Listed & { readonly past?: ReadTables | undefined } = {},
-  ): Promise<Revisioned<T>> {
+  ): Promise<Revisioned<T> | Forward> {
     const { view } = this.collaborators.watches;
     const evaluate: DirectQuery<Revisioned<T>>['evaluate'] = (current, read) => {
       const tables = past ? rowsFor(read)(past) : current;
@@ -187,7 +197,6 @@ export class PublicState {
   commit(command: Command, reason = ''): Promise<Committed> {
     const read = readMessage(reason);
     if ('problem' in read) throw invalidArgument('message', read.problem);
-    this.call.hasProposed = true;
     const by = { token: this.caller.token, origin: { ...this.caller.origin, ...read } };
     const { writes, deadlines } = this.collaborators;
     // A call that can wait for a lock has no deadline of its own.

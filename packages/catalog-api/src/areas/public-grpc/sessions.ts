@@ -1,5 +1,6 @@
 import { formatGoDuration, parseGoDuration } from '@tribune/http-api';
 import { LEASED_NODE, type Session } from '@tribune/model';
+import type { Forward } from '@tribune/pipeline';
 import {
   ApiError,
   httpErrorOfRpc,
@@ -20,6 +21,7 @@ import { withApiErrors } from './api-errors';
 import { storedName } from './call-tenant';
 import type { GrpcCall } from './grpc-call';
 import { KeyLock, sessionEnded, type LockParts } from './key-lock';
+import type { Forwarding } from './methods';
 
 const NS_PER_MS = 1e6;
 const TTL_MS = 15_000;
@@ -28,7 +30,7 @@ const LOCK_DELAY_MS_MAX = 60_000;
 const BEHAVIORS = { RELEASE: 'release', DELETE: 'delete' } as const;
 
 /** Translates one call of `session.v1` for the {@link SessionService}, which also serves HTTP. */
-export class PublicSessions implements SessionApi {
+export class PublicSessions implements Forwarding<SessionApi> {
   private readonly call: SessionCall;
 
   constructor(
@@ -74,7 +76,7 @@ export class PublicSessions implements SessionApi {
     await withApiErrors(() => this.sessions.destroy(required('id', id), this.call));
   }
 
-  get(id: string): Promise<Revisioned<PublicSession | undefined>> {
+  get(id: string): Promise<Revisioned<PublicSession | undefined> | Forward> {
     required('id', id);
     return this.parts.state.read([{ kind: 'sessions' }], { tenant: this.call.tenant }, (tables) => {
       const { value } = session(tables, id);
@@ -82,12 +84,12 @@ export class PublicSessions implements SessionApi {
     });
   }
 
-  lock(request: LockRequest): Promise<number | undefined> {
+  lock(request: LockRequest): Promise<number | undefined | Forward> {
     const lock = this.lockOf(request);
     return this.grpc.atAgent ? lock.acquireAtAgent(request) : lock.acquire(request);
   }
 
-  unlock(request: UnlockRequest): Promise<boolean> {
+  unlock(request: UnlockRequest): Promise<boolean | Forward> {
     return this.lockOf(request).release(request.fencingToken);
   }
 

@@ -11,10 +11,14 @@ import {
 import { localName, partitionScope, qualify, type Local, type StoredName, type Tenant } from '@tribune/tenancy';
 import { registrationIn } from '../catalog/registration-tenant';
 import { storedName, type CallTenant } from './call-tenant';
+import type { Forwarding } from './methods';
 
 /* These qualify the names in the requests of an application. The wire formats make the names in responses local again. */
 
-export function catalogInTenant(catalog: CatalogApi, tenantOfCall: CallTenant): LocalCalls<CatalogApi> {
+export function catalogInTenant(
+  catalog: Forwarding<CatalogApi>,
+  tenantOfCall: CallTenant,
+): Forwarding<LocalCalls<CatalogApi>> {
   const inPartitionOfCall = <Query extends { readonly node?: string }>({ node, ...options }: Query) => {
     const tenant = partitionScope(tenantOfCall(true));
     return { ...options, tenant, node: node === undefined ? undefined : storedName(tenant, 'node', node) };
@@ -58,7 +62,7 @@ export function catalogInTenant(catalog: CatalogApi, tenantOfCall: CallTenant): 
   };
 }
 
-export function kvInTenant(kv: KvApi, tenantOfCall: CallTenant): LocalCalls<KvApi> {
+export function kvInTenant(kv: Forwarding<KvApi>, tenantOfCall: CallTenant): Forwarding<LocalCalls<KvApi>> {
   const storedKey = (key: string): StoredName => storedName(tenantOfCall(), 'key', key);
   const storedPrefix = (prefix: string): StoredName => qualify(tenantOfCall(), unmarked('prefix', prefix));
   return {

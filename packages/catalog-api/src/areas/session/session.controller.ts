@@ -2,7 +2,7 @@ import { Controller, Inject } from '@nestjs/common';
 import { newSession } from '@tribune/http-api';
 import { SERF_HEALTH_CHECK_ID } from '@tribune/model';
 import { needsNode } from '@tribune/platform/http-error';
-import { Fence, type Permits } from '@tribune/replica';
+import type { Permits } from '@tribune/replica';
 import { TO_SERVER } from '@tribune/pipeline';
 import { FILTERED } from '../../http/answers/read-access';
 import { Reads, type ReadSpec } from '../../http/answers/reads';
@@ -11,7 +11,6 @@ import { json, type Answering, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
 import { decodeBytes } from '../../http/decode-body';
 import type { CatalogApiOptions } from '../../http/options';
-import { confirmTenancy } from '../../http/tenancy';
 import { OPTIONS, PERMITS } from '../../http/tokens';
 import { SessionService } from './session.service';
 
@@ -24,7 +23,6 @@ export class SessionController {
   constructor(
     private readonly sessions: SessionService,
     private readonly reads: Reads,
-    private readonly fence: Fence,
     @Inject(OPTIONS) private readonly options: CatalogApiOptions,
     @Inject(PERMITS) private readonly permits: Permits | null,
   ) {
@@ -34,7 +32,7 @@ export class SessionController {
   @Serves('PUT /v1/session/create')
   async create(call: Call): Promise<Reply> {
     const body = await call.body(this.options.limits.bodyBytesMax);
-    if (!call.hasTenants && NAMES_TENANT.test(body.toString('latin1'))) await confirmTenancy(call, this.fence);
+    if (!call.hasTenants && NAMES_TENANT.test(body.toString('latin1'))) await call.confirmTenancy();
     // The node is by default that of the agent that the client has asked.
     const type =
       call.agentNode === this.options.nodeName ? this.request : newSession(call.agentNode, SERF_HEALTH_CHECK_ID);

@@ -1,17 +1,14 @@
 import { checkIn, instanceIn } from '@tribune/model';
 import type { Fence } from '@tribune/replica';
 import type { TxnOperation } from '@tribune/state-store';
-import { DEFAULT_NAME, localName, NO_NAME, type Local, type StoredName, type Tenant } from '@tribune/tenancy';
+import { localName, NO_NAME, type Local, type StoredName, type Tenant } from '@tribune/tenancy';
 import type { Call } from '../../http/call';
-import { namedTenant, type NamedTenant } from '../../http/request-tenant';
+import { isOtherTenant, namedTenant, type NamedTenant } from '../../http/request-tenant';
 import { meantCheckId, refuseMarkedNames } from '../catalog/registration-tenant';
 import { tenantNamedIn, type TxnRequest } from './txn.json';
 
 export const tenantOfRequest = ({ reach, headers, query }: Call): NamedTenant =>
   namedTenant({ ...reach, tenancy: 'namespace' }, headers, query);
-
-const isOtherTenant = ({ partition, namespace }: NamedTenant): boolean =>
-  [partition, namespace].some((name) => name && name !== DEFAULT_NAME);
 
 /** Returns whether a transaction names a tenant other than the default one, which is ignored while tenancy is disabled. */
 export const namesTenant = (call: Call, request: TxnRequest): boolean =>

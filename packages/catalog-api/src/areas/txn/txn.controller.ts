@@ -1,6 +1,6 @@
 import { Controller, Inject } from '@nestjs/common';
 import { encodeJson, writeIndented } from '@tribune/http-api';
-import { TO_SERVER } from '@tribune/pipeline';
+import { TO_SERVER, unlessForwarded } from '@tribune/pipeline';
 import { badRequest, ERROR_CODE_HEADER, HttpError } from '@tribune/platform/http-error';
 import { KV_TXN_OPERATIONS_MAX } from '@tribune/protocol';
 import { Fence, type Permits } from '@tribune/replica';
@@ -14,7 +14,6 @@ import { Serves } from '../../http/route';
 import { decodeBytes } from '../../http/decode-body';
 import type { CatalogApiOptions } from '../../http/options';
 import { QueryRun, type QueryResources } from '../../http/queries/query-run';
-import { confirmTenancy } from '../../http/tenancy';
 import { OPTIONS, PERMITS, QUERY_RESOURCES } from '../../http/tokens';
 import { storedKeyProblem } from '../kv/kv-key';
 import { BULK_KEYS_MAX } from '../kv/bulk-limits';
@@ -51,8 +50,8 @@ export class TxnController {
     const request = this.requestIn(body, call);
     const isReadOnly = !request.some(writes);
     const isStale = consistency === 'stale';
-    if (!call.hasTenants && !(isReadOnly && isStale) && namesTenant(call, request)) {
-      await confirmTenancy(call, this.fence);
+    if (!call.hasTenants && namesTenant(call, request)) {
+      await call.confirmTenancy();
       if (call.hasTenants && this.permits) return TO_SERVER;
     }
     // With tenants, the stored ID of a check depends on the catalog.
@@ -69,7 +68,7 @@ export class TxnController {
       checkBulk(operations);
       return respond(await this.txn.writeWithoutResults(operations, call.caller));
     }
-    if (isReadOnly) return respond(await this.txn.read(operations, isStale, run, call));
+    if (isReadOnly) return unlessForwarded(this.txn.read(operations, isStale, run, call), respond);
     return this.txn.write(call.query.has('lasting') ? operations.map(asLasting) : operations, call.caller, respond);
   }
 

@@ -1,5 +1,5 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { answeredHere, LINEARIZABLE, LOCAL, type Caller, type GrantedRead } from '@tribune/pipeline';
+import { LINEARIZABLE, LOCAL, type Caller, type Forward, type GrantedRead } from '@tribune/pipeline';
 import { HttpError, serverError } from '@tribune/platform/http-error';
 import type { Topic } from '@tribune/protocol';
 import { Writes, type Permits } from '@tribune/replica';
@@ -35,7 +35,12 @@ export class TxnService {
     @Inject(PERMITS) private readonly permits: Permits | null,
   ) {}
 
-  read(operations: readonly TxnOperation[], isStale: boolean, run: QueryRun, call: Call): Promise<WholeOutcome> {
+  async read(
+    operations: readonly TxnOperation[],
+    isStale: boolean,
+    run: QueryRun,
+    call: Call,
+  ): Promise<WholeOutcome | Forward> {
     const evaluate = async (tables: ReadTables, { grant }: GrantedRead): Promise<WholeOutcome> => {
       const denied = deniedRead(grant, operations, tables);
       if (denied) return denied;
@@ -46,7 +51,7 @@ export class TxnService {
       return { ...outcome, results: whole(resultsOfRead(outcome, grant, run.resources.limits.replyBytesMax)) };
     };
     const query = { topics: topicsOf(operations), crossesTenants: true, access: PUBLIC, evaluate };
-    return answeredHere(call.read(query, isStale ? LOCAL : LINEARIZABLE));
+    return call.read(query, isStale ? LOCAL : LINEARIZABLE) as Promise<WholeOutcome | Forward>;
   }
 
   /** Evaluates the operations in time slices on one consistent state: a tree can have many thousand rows. */

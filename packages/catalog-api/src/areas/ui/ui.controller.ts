@@ -1,7 +1,6 @@
 import { Controller, Inject } from '@nestjs/common';
 import { toRead, type Grant } from '@tribune/acl';
 import { nodeInfoRecord, quoteGo, serviceHealthRecord } from '@tribune/http-api';
-import { TO_SERVER } from '@tribune/pipeline';
 import type { Logger } from '@tribune/platform';
 import { badRequest } from '@tribune/platform/http-error';
 import type { StoredName } from '@tribune/tenancy';
@@ -83,15 +82,16 @@ export class UiController {
     if (!call.query.has('kind')) throw badRequest('Missing service kind');
     const kind = call.query.get('kind');
     if (!TOPOLOGY_KINDS.includes(kind)) throw badRequest(`Unsupported service kind ${quoteGo(kind)}`);
-    if (this.meshDefault.isUnknown) return TO_SERVER;
     const { variant, isAllowed } = this.meshDefault.for(call);
     const request = { service, kind, hasTenants: call.hasTenants, datacenter: this.options.datacenter };
-    return this.serveMesh(call, service, () => topologyQuery({ ...request, isAllowedByDefault: isAllowed() }), variant);
+    return this.serveMesh(call, service, () => topologyQuery({ ...request, isAllowedByDefault: isAllowed() }), {
+      variant,
+      isForServers: this.meshDefault.isUnknown,
+    });
   }
 
   @Serves('GET /v1/internal/ui/mesh-calls')
   meshCalls(call: Call): Answering | Promise<Answering> {
-    if (this.meshDefault.isUnknown) return TO_SERVER;
     const { variant, isAllowed } = this.meshDefault.for(call);
     const { datacenter } = this.options;
     const { tenant, hasTenants } = call;
@@ -100,7 +100,7 @@ export class UiController {
         tables,
         meshCallsQuery({ datacenter, isAllowedByDefault: isAllowed(), authorizer, tenant, hasTenants }),
       );
-    return this.serve(call, evaluate, { variant, crossesTenants: true });
+    return this.serve(call, evaluate, { variant, crossesTenants: true, isForServers: this.meshDefault.isUnknown });
   }
 
   @Serves('GET /v1/internal/ui/gateway-services-nodes/{gateway}')
@@ -125,12 +125,12 @@ export class UiController {
     call: Call,
     service: StoredName,
     query: (grant: Grant) => CatalogQuery,
-    variant?: string,
+    more?: Partial<ReadSpec>,
   ): Answering | Promise<Answering> {
     const access = { ...needs(toRead.service(service)), isFiltered: true };
     return this.serve(call, (tables, grant) => wholeMesh(tables, query(grant)), {
+      ...more,
       access,
-      variant,
       crossesTenants: true,
     });
   }

@@ -13,13 +13,11 @@ import type { Random } from '@tribune/platform';
 import type { Topic } from '@tribune/protocol';
 import type { ReadTables } from '@tribune/state-store';
 import type { StoredName } from '@tribune/tenancy';
-import { acceptedAgeS } from '../cache-control';
 import type { Call } from '../call';
 import { tooManyQueries } from '../http-error';
 import type { CatalogApiOptions } from '../options';
 import { QueryRun, type QueryResources } from '../queries/query-run';
 import type { Reply } from '../reply';
-import { storedRequestOf } from '../stored-copy';
 import type { CachedResponse } from './cached-response';
 import { encodeContent } from './content';
 import type { Parking } from './parking';
@@ -62,6 +60,7 @@ export class HttpQuery implements CachedQuery<Reply, CachedResponse> {
   readonly crossesTenants: boolean | undefined;
   readonly acceptsAnyToken: boolean | undefined;
   readonly needsServerSettings: ReadSpec['needsServerSettings'];
+  readonly isForServers: boolean | undefined;
   readonly variant: string;
 
   constructor(
@@ -76,20 +75,13 @@ export class HttpQuery implements CachedQuery<Reply, CachedResponse> {
     this.crossesTenants = spec.crossesTenants;
     this.acceptsAnyToken = spec.acceptsAnyToken;
     this.needsServerSettings = spec.needsServerSettings;
+    this.isForServers = spec.isForServers;
     this.variant = spec.variant ?? '';
   }
 
   get waitMs(): number {
     const { defaultQueryTimeMs, maxQueryTimeMs } = this.parts.options;
     return this.options.waitMs <= 0 ? defaultQueryTimeMs : Math.min(this.options.waitMs, maxQueryTimeMs);
-  }
-
-  get storedAgeMsMax(): number {
-    return Math.min(this.options.maxStaleMs, acceptedAgeS(this.call) * 1000);
-  }
-
-  get storedRequest(): string {
-    return storedRequestOf(this.call);
   }
 
   get isAbandoned(): boolean {

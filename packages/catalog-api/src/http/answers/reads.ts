@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { asksForPeer } from '@tribune/http-api';
-import { FRESH, keyOf, NO_PATH, Waiting, type DirectQuery, type ReadOptions } from '@tribune/pipeline';
+import { Forward, FRESH, keyOf, NO_PATH, Waiting, type DirectQuery, type ReadOptions } from '@tribune/pipeline';
 import { BoundedMap, type Random } from '@tribune/platform';
 import { serverError } from '@tribune/platform/http-error';
 import type { View } from '@tribune/state-store';
@@ -9,7 +9,6 @@ import { indexHeaders, readError } from '../index-headers';
 import type { CatalogApiOptions } from '../options';
 import type { QueryResources } from '../queries/query-run';
 import { json, type Answering, type Reply } from '../reply';
-import { acceptsStored } from '../stored-copy';
 import { OPTIONS, QUERY_RESOURCES, RANDOM, VIEW } from '../tokens';
 import { HttpQuery, type HttpQueryParts, type ReadSpec } from './http-query';
 import { specOfPeer } from './imported-answers';
@@ -62,18 +61,21 @@ export class Reads {
    * Serves a result that is different each time, such as a shuffled list: it is not cached, and `index` does not block.
    * `evaluate` must check the token and ensure the consistency of its reads.
    */
-  once(call: Call, evaluate: (isStale: boolean) => Promise<Once>): Answering | Promise<Answering> {
+  once(call: Call, evaluate: (isStale: boolean) => Promise<Once | Forward>): Answering | Promise<Answering> {
     const options = readOptions(call, 0);
     const { consistency } = options;
     const isStale = consistency === 'stale';
-    const query: DirectQuery<Reply> = {
+    const query: DirectQuery<Reply | Forward> = {
       topics: [],
       access: PUBLIC,
       acceptsAnyToken: true,
       crossesTenants: true,
-      isStoredAsResponse: acceptsStored(call),
+      // Stored rows cannot serve it during an outage, so the agent needs a server's response to store.
+      isForServers: call.question?.isDiscovery && call.question.ageMsMax !== undefined,
       evaluate: async (_tables, { freshness }) => {
-        const { index, value, headers: own = [], isFiltered = false } = await evaluate(isStale);
+        const result = await evaluate(isStale);
+        if (result instanceof Forward) return result;
+        const { index, value, headers: own = [], isFiltered = false } = result;
         const headers = [...own, ...indexHeaders(index, freshness), 'X-Consul-Effective-Consistency', consistency];
         if (options.cached) headers.push('X-Cache', 'MISS');
         if (isFiltered) headers.push(...HIDDEN_ROWS);
@@ -81,7 +83,11 @@ export class Reads {
         return json({ ...value, ...meta, ResultsFilteredByACLs: isFiltered }, headers);
       },
     };
-    return withIndexInErrors(call, 'discovery', () => call.read(query, { ...options, isLocal: !isStale }));
+    return withIndexInErrors(
+      call,
+      'discovery',
+      () => call.read(query, { ...options, isLocal: !isStale }) as Answering | Promise<Answering>,
+    );
   }
 
   /**
@@ -127,7 +133,7 @@ function withIndexInErrors(
   }
 }
 
-/** A datacenter that a body names must be this one. The stage `forwarding` knows only that of the parameters. */
+/** A datacenter that a body names must be this one. The stage `source` knows only that of the parameters. */
 export function checkDatacenter(dc: string, own: string): void {
   if (dc !== '' && dc !== own) throw serverError(NO_PATH);
 }

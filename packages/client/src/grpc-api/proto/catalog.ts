@@ -293,6 +293,11 @@ export interface ExecuteQueryResponse {
   readonly nearClient?: boolean;
   /** ACLs have removed items from the result. */
   readonly filteredByAcls: boolean;
+  /**
+   * The same instances are selected until the prepared queries or the service change after this index, and any order is by the distance
+   * from the agent. It is absent if the result also depends on something else.
+   */
+  readonly selectionIndex?: string;
 }
 
 export interface VirtualAddressRequest {

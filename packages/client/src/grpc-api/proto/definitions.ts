@@ -233,7 +233,7 @@ export const DEFINITIONS: object = {
                   },
                 },
                 ExecuteQueryResponse: {
-                  oneofs: { _nearClient: { oneof: ['nearClient'] } },
+                  oneofs: { _nearClient: { oneof: ['nearClient'] }, _selectionIndex: { oneof: ['selectionIndex'] } },
                   fields: {
                     revision: { type: 'uint64', id: 1 },
                     found: { type: 'bool', id: 2 },
@@ -246,6 +246,12 @@ export const DEFINITIONS: object = {
                     hasNamesBelow: { type: 'bool', id: 9, protoName: 'has_names_below' },
                     nearClient: { type: 'bool', id: 10, protoName: 'near_client', options: { proto3_optional: true } },
                     filteredByAcls: { type: 'bool', id: 11, protoName: 'filtered_by_acls' },
+                    selectionIndex: {
+                      type: 'uint64',
+                      id: 12,
+                      protoName: 'selection_index',
+                      options: { proto3_optional: true },
+                    },
                   },
                 },
                 VirtualAddressRequest: {

@@ -313,7 +313,7 @@ test("a feed continues only from a revision at which its token had today's permi
 
 describe('a second token', () => {
   const SECOND = '22222222-aaaa-4bbb-8ccc-000000000009';
-  async function withLender() {
+  async function withSponsor() {
     const all = await scene();
     const token = { AccessorID: 'b', SecretID: SECOND, Description: '', Local: false, Policies: [{ ID: 'p' }] };
     await all.apply({ type: 'entry-set', ...tokenEntry({ ...token, CreateTime: '' }) });
@@ -322,44 +322,46 @@ describe('a second token', () => {
     return { ...all, read: (use) => all.permit(prefix('app/a'), SECOND, use) };
   }
 
-  test('borrows a topic without keeping it, and then gets its own', async () => {
-    const { read, receivedKeys, settle } = await withLender();
-    for (let second = 0; second <= 50; second += 10) {
-      expect(await read('once')).toMatchObject({ accessor: 'b', isCurrent: true });
-      await settle(10_000);
-    }
-    expect(receivedKeys()).toEqual(['app/a']);
-    await settle(20_000);
-    expect(await read('once')).toBeUndefined();
-    expect(await read('once')).toMatchObject({ accessor: 'b', isCurrent: true });
-    expect(receivedKeys()).toEqual(['app/a', 'app/a']);
-  });
+  test.each(['once', 'stale', 'held'])(
+    'shares a topic for the use %s, and takes it over from an idle token',
+    async (use) => {
+      const { read, receivedKeys, settle, put, resolver, view } = await withSponsor();
+      for (let second = 0; second <= 120; second += 10) {
+        resolver.takeUses();
+        expect(await read(use)).toMatchObject({ accessor: 'b', isCurrent: true });
+        await settle(10_000);
+      }
+      expect(resolver.takeUses().map(({ accessor }) => accessor)).not.toContain('a');
+      expect(receivedKeys()).toEqual(['app/a']);
+      await put('app/a', 'new');
+      expect(Buffer.from(view.tables.kv.get('app/a').value).toString()).toBe('new');
+    },
+  );
 
-  test('gets its own topic for stale reads, and borrows one during an outage', async () => {
-    const connected = await withLender();
-    await connected.read('stale');
-    expect(connected.receivedKeys()).toEqual(['app/a', 'app/a']);
-    const { reconnect, read } = await withLender();
+  test('keeps a topic for an outage after the deletion of the first token', async () => {
+    const { reconnect, read, deleteToken } = await withSponsor();
+    await read('stale');
+    await deleteToken();
     await reconnect(async () => expect(await read('stale')).toMatchObject({ accessor: 'b', isCurrent: true }));
   });
 
   test.each([
     ['stale', 50_000],
     ['cached', 3_500_000],
-  ])('keeps the topic of a %s read for an outage, although the lender is idle', async (use, idleMs) => {
-    const { read, reconnect, settle } = await withLender();
+  ])('keeps the topic of a %s read for an outage, although the first token is idle', async (use, idleMs) => {
+    const { read, reconnect, settle } = await withSponsor();
     await settle(30_000);
     await read(use);
     await settle(idleMs);
     await reconnect(async () => expect(await read(use)).toMatchObject({ accessor: 'b', isCurrent: true }));
   });
 
-  test('learns from its lender that reads count for a rate limit', async () => {
-    const { read, server, settle } = await withLender();
-    const borrowed = await read('once');
+  test('learns from the shared topic that reads count for a rate limit', async () => {
+    const { read, server, settle } = await withSponsor();
+    const shared = await read('once');
     server.countsReads = true;
     await settle(6_000);
-    expect([borrowed.isCounted, (await read('once')).isCounted]).toEqual([true, true]);
+    expect([shared.isCounted, (await read('once')).isCounted]).toEqual([true, true]);
   });
 });
 

@@ -11,11 +11,12 @@ const ROUND_TRIPS = {
   'stale read': [1, 0],
   'stale read of a new topic': [1, 1],
   'forwarded stale read': [1, 1],
+  'forwarded prepared query': [2, 2],
   'cached read': [0, 0],
   'leader status': [1, 1],
   'agent read': [0, 0],
   DNS: [0, 0],
-  'prepared query by DNS': [1.5, 1.5],
+  'prepared query by DNS': [0, 0],
 };
 
 test('each kind of request takes its number of round trips', () =>
@@ -54,8 +55,7 @@ test('without ACLs, a client agent takes no fence for a prepared query that fail
     const [server, agent] = cluster.agents;
     await cluster.json(server, 'POST /query', { Name: 'far', Service: { Service: 'none', Failover: { NearestN: 2 } } });
     for (let count = 0; count < 100; count++) {
-      // The server takes two fences for each execution.
-      await cluster.timeline.sleep(500);
+      await cluster.timeline.sleep(250);
       expect((await cluster.ask(agent, 'GET /query/far/execute')).status).toBe(200);
     }
   });
@@ -91,6 +91,7 @@ async function requestsAt(cluster, agent) {
     'stale read': () => http('GET /health/service/local?stale'),
     'stale read of a new topic': () => http(`GET /health/service/new-${++count}?stale`),
     'forwarded stale read': () => http('GET /session/list?stale'),
+    'forwarded prepared query': () => http('GET /query/near/execute'),
     'cached read': () => http('GET /health/service/local?cached'),
     'leader status': () => http('GET /status/leader'),
     'agent read': () => http('GET /agent/services'),

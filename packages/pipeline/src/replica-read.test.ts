@@ -1,13 +1,13 @@
-import type { Read } from '../read';
-import type { Parts } from '../stage';
-import { replica } from './replica';
+import type { Read } from './read';
+import type { Parts } from './stage';
+import { fromReplica } from './replica-read';
 
 /** Returns the fence that a read has before its topic arrives. */
 function fenceWhileWaiting(options: object, isSubscribed = false) {
   const view = { withTopics: (_: unknown, next: () => unknown) => (isSubscribed ? next() : new Promise(() => {})) };
   const parts = { view, fence: { ask: () => 'asked' } } as unknown as Parts;
   const read = { query: { topics: [] }, options } as unknown as Read;
-  void replica(parts, () => new Promise(() => {}))(read);
+  void fromReplica(read, parts, () => new Promise(() => {}));
   return read.fence;
 }
 
