@@ -104,3 +104,15 @@ test.each([
   const MIB = 2 ** 20;
   expect(correctedHeapBytes(limit * MIB, assumed * MIB, heap * MIB)).toBe(expected && expected * MIB);
 });
+
+test.each([
+  [0.1, 2],
+  [0.29, 10],
+  [0.9, 10],
+])('while %d of 3 GiB is in use, it measures %d times in a second', (share, expected) => {
+  let nowMs = 0;
+  const used = jest.fn(() => share);
+  const memory = new ProcessMemory({ nowMs: () => nowMs, used, collect() {}, largestShareOf: (n) => n / 3 / 2 ** 30 });
+  for (; nowMs < 1_000; nowMs++) expect(memory.isFull).toBe(false);
+  expect(used).toHaveBeenCalledTimes(expected);
+});

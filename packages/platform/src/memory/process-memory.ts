@@ -17,8 +17,10 @@ const OVERFULL = 1.1;
 const EXHAUSTED = 1.3;
 /** Below this part of what counts as full, nothing needs to ask for room. */
 const ROOMY = 0.3;
-/** Time between two measurements. Milliseconds. */
+/** The shortest time between two measurements. Milliseconds. */
 const MEASURE_MS = 100;
+/** The process takes no more than this per millisecond. While it has much room, it can thus measure less often. */
+const GROWTH_BYTES_PER_MS = 1_048_576;
 /** After a garbage collection the process runs for this many times as long before the next one. */
 const COLLECTION_PAUSE_FACTOR = 20;
 
@@ -90,7 +92,8 @@ export class ProcessMemory {
   private measure(): number {
     const { sources } = this;
     const nowMs = sources.nowMs();
-    if (nowMs - this.measuredMs < MEASURE_MS && this.unmeasured < MEASURED_GROWTH) return this.used;
+    const roomyMs = (ROOMY - this.used) / (sources.largestShareOf?.(GROWTH_BYTES_PER_MS) ?? Infinity);
+    if (nowMs - this.measuredMs < Math.max(MEASURE_MS, roomyMs) && this.unmeasured < MEASURED_GROWTH) return this.used;
     this.measuredMs = nowMs;
     this.unmeasured = 0;
     const used = sources.used();
