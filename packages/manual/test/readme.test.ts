@@ -44,7 +44,7 @@ function measured(section: string, row: string, unit: string): string[] {
   return figures.slice(0, 2).map((figure) => `${figure} ${unit}`);
 }
 
-const [header, ...rows] = tableOf('README.md', 'Why switch');
+const [header, ...rows] = tableOf('README.md', 'Performance');
 
 test("the README's table has the figures of figures.md, one in each cell", () => {
   const expected = Object.entries(SOURCES).map(([label, source]) => [label, ...measured(...source)].join(' | '));
