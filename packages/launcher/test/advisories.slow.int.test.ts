@@ -1,4 +1,4 @@
-/** Guards against the vulnerabilities that Consul has fixed. docs/concepts/security.md lists them. */
+/** Guards against the vulnerabilities that Consul has fixed. docs/reference/security-rules.md lists them. */
 import { request } from 'node:http';
 import { ConsulClient } from '@tribune/consul-rpc/testing';
 import type { Operation } from '@tribune/http-api';

@@ -44,11 +44,11 @@ export const discoveryTopics: readonly Topic[] = [
       'external_checks.node_meta':
         'The metadata that marks a node as external. The default is `{ external-node = "true" }`.',
       'external_checks.allowed_networks':
-        'The only networks, in CIDR notation, to which the checks of external nodes and of leased instances may connect. By default they [may reach](../concepts/security.md#checks-that-servers-run) all but loopback, link-local and similar addresses. On any agent, it also opens such addresses to the [checks that other machines register](../concepts/security.md#checks-from-other-machines).',
+        'The only networks, in CIDR notation, to which the checks of external nodes and of leased instances may connect. By default they [may reach](security-rules.md#checks-that-servers-run) all but loopback, link-local and similar addresses. On any agent, it also opens such addresses to the [checks that other machines register](../concepts/security.md#checks-from-other-machines).',
       'external_checks.denied_networks':
         'Networks to which none of these checks may connect, even if those are allowed.',
       'leased_checks.enabled':
-        'This server runs its share of the checks of [instances without an agent](../guides/applications.md#instances-without-an-agent). If no server does, those checks are [critical](../concepts/security.md#stop-servers-from-running-checks).',
+        'This server runs its share of the checks of [instances without an agent](../guides/applications.md#instances-without-an-agent). If no server does, those checks are [critical](security-rules.md#stop-servers-from-running-checks).',
       watches:
         'Commands (`args`) or HTTP handlers that the agent calls when data of a `type` changes, as [`tribune watch`](commands.md#tribune-watch) does.',
       disable_remote_exec: 'With `false`, the agent runs the commands of `tribune exec`.',

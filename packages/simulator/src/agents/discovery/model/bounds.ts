@@ -1,4 +1,4 @@
-/** The manual's time bounds in milliseconds, from "How soon a change shows" in `docs/concepts/services.md`. */
+/** The manual's time bounds in milliseconds, from "Within a datacenter" in `docs/reference/timing.md`. */
 export const BOUNDS = {
   /** From a check's result, or a change at an agent, to the catalog. */
   sync: 1_000,
@@ -22,7 +22,7 @@ export const BOUNDS = {
   recovery: 45_000,
 } as const;
 
-/** The same between datacenters, from "How soon a change arrives" in `docs/guides/datacenters.md`. */
+/** The same between datacenters, from "Between datacenters" on that page. */
 export const WAN_BOUNDS = {
   /** From a change to the other datacenters' copies, imports, DNS and failover queries. */
   copy: 3_000,
