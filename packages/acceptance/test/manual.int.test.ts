@@ -83,7 +83,7 @@ describe('the commands of the manual, on an agent without ACLs', () => {
   test.each([
     ['monitoring', blocks.claim('monitor'), /"Healthy":true.*tribune_raft_core_healthy/s],
     ['the agent answers DNS', blocks.claim('dns-forwarding'), isInstalled('dig') ? /^127\./m : ''],
-    ['change history', blocks.claim('troubleshoot', 'tribune events'), /service\/web|web-3/],
+    ['what has changed', blocks.claim('troubleshoot', 'tribune events'), /service\/web|web-3/],
     ['a watch', blocks.claim('watches'), /"Value": "Ymx1ZQ=="/],
     ['prepared queries', blocks.claim('prepared-queries'), /"Port": 5432.*"Name": "geo-".*"Service": "db"/s],
     ['many services', blocks.claim('applications', '/v1/health/services'), /"Name": "web".*\]\n\[/s],

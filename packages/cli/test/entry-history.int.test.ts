@@ -33,7 +33,7 @@ test('the history of a config entry, a difference, and a way back', async () => 
 
 test.each([
   [['history', '-kind=mesh'], 'Must specify the -name parameter'],
-  [['history', '-kind=mesh', '-name=mesh'], 'The journal has no change of mesh/mesh'],
+  [['history', '-kind=mesh', '-name=mesh'], 'The history has no change of mesh/mesh'],
   [['restore', ...WEB], 'Missing REV or TIME argument'],
   [['restore', ...WEB, '1'], 'did not exist at revision 1'],
 ])('config %j is refused', async (line, reason) => {

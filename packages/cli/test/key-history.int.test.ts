@@ -64,7 +64,7 @@ test('one key and a deleted tree are restored', async () => {
 });
 
 test.each([
-  [['kv', 'history', 'none'], 'Error! The journal has no change of the key: none\n'],
+  [['kv', 'history', 'none'], 'Error! The history has no change of the key: none\n'],
   [['kv', 'restore', 'none'], 'Error! Missing REV or TIME argument\n'],
   [['kv', 'restore', 'none', 'soon'], /^Error! Did not restore none: .*Invalid restore "soon"/],
   [['kv', 'get', '-at=1h', '-revision=1', 'none'], 'Cannot specify both -at and -revision!\n'],

@@ -41,6 +41,17 @@ test('only the upgrade guide speaks of earlier releases', () => {
   expect(written.filter((path) => mention.test(read(path)))).toEqual(['guides/upgrade.md']);
 });
 
+test('the changelog gives a release three lines and at most fifteen items, or only one line', () => {
+  const sections = read('../CHANGELOG.md').split(/^## /m).slice(1);
+  const detailed = sections.filter((section) => section.trim().split(/\n+/).length > 2);
+  expect(detailed.length).toBeGreaterThan(0);
+  for (const section of detailed) {
+    const [summary, ...lists] = section.split(/^### /m);
+    expect(summary.match(/(?<=^- \*\*)[^*]+/gm)).toEqual(['Who is affected:', 'What to do:', 'Rollback:']);
+    expect(lists.join('').match(/^ *- /gm).length).toBeLessThanOrEqual(15);
+  }
+});
+
 /** Returns the code that a page shows: its own blocks, and the files of `deploy/` that the site includes. */
 function codeLines(path: string): readonly string[] {
   const text = read(path);

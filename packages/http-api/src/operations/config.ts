@@ -57,7 +57,7 @@ const entries = operations({
     answer: jsonByParameter(entry, { history: historySchema('ConfigEntry', { Entry: entry }) }),
     others: {
       404: { description: 'No such entry' },
-      410: { description: 'The journal no longer has that revision' },
+      410: { description: 'The history no longer has that revision' },
     },
   },
   'PUT /v1/config/{kind}/{name}': {

@@ -49,7 +49,7 @@ export const kv = operations(COMMON, {
       }),
       ...binary('application/octet-stream'),
     },
-    others: { 404: { description: 'No such key' }, 410: { description: 'The journal no longer has that revision' } },
+    others: { 404: { description: 'No such key' }, 410: { description: 'The history no longer has that revision' } },
   },
   'PUT /v1/kv/{key}': {
     atAgent: 'proposal',

@@ -64,7 +64,7 @@ export const historySchema = <const After extends Readonly<Record<string, JsonSc
           'The newest first',
           schema.list(schema.titled(`${name}Version`, schema.object(entryMembers, after))),
         ),
-        CompleteSince: schema.described('The journal may have no older versions', schema.time),
+        CompleteSince: schema.described('The history may have no older versions', schema.time),
       },
       {
         Steps: schema.described(

@@ -76,7 +76,7 @@ export const timeline = operations(COMMON, {
         StepSeconds: number,
         Critical: described('The most at the same time in each step. The last step contains the end', list(integer)),
         Warning: list(integer),
-        CompleteSince: described('The journal may have nothing older', time),
+        CompleteSince: described('The history may have nothing older', time),
         FailedNodes: described(
           'When a check of a node itself has become critical, the newest first',
           list(object({ Time: time, Node: string })),

@@ -42,4 +42,4 @@ export const entryAt = (
   );
 
 export const noHistory = ({ kind, name }: EntryName): CommandError =>
-  new CommandError(`Error! The journal has no change of ${kind}/${name}`);
+  new CommandError(`Error! The history has no change of ${kind}/${name}`);

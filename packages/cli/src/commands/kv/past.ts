@@ -27,4 +27,4 @@ export async function versionsOf(
 }
 
 export const noHistory = (key: string): CommandError =>
-  new CommandError(`Error! The journal has no change of the key: ${key}`);
+  new CommandError(`Error! The history has no change of the key: ${key}`);

@@ -72,15 +72,14 @@ test.each([
   expect(CHANGES.find(({ name }) => name === 'staleness').note({ local })).toHaveLength(count);
 });
 
-test('each upgrade step of the newest section of the changelog has a rule, or a reason', () => {
-  const changelog = readFileSync(join(__dirname, '../../../../../CHANGELOG.md'), 'utf8');
-  const REASON = /\(No check: .{20,}\)$/m;
-  const steps = changelog
-    .split(/^## \[/m)[1]
-    .split(/^### /m)
-    .filter((part) => /^(Upgrade|Breaking)/.test(part))
-    .map((part) => part.split(/^- /m).map((text) => text.trim()))
-    .flatMap(([heading, ...items]) => (REASON.test(heading) ? [] : items));
+test('each step of the upgrade guide has a rule, or a comment with the reason why not', () => {
+  const guide = readFileSync(join(__dirname, '../../../../../docs/guides/upgrade.md'), 'utf8');
+  const REASON = /<!-- No check: .{20,} -->$/;
+  const steps = guide
+    .split(/^## /m)
+    .find((section) => section.startsWith('Upgrade steps'))
+    .match(/^- .*/gm);
   const hasRule = (step) => CHANGES.some(({ name }) => step.endsWith(`(Check: \`${name}\`.)`));
+  expect(steps.filter(hasRule).length).toBeGreaterThan(0);
   expect(steps.filter((step) => !hasRule(step) && !REASON.test(step))).toEqual([]);
 });

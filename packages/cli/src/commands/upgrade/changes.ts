@@ -14,7 +14,7 @@ export interface Inspected {
 }
 
 export interface Change {
-  /** The changelog's upgrade steps refer to it by this name. */
+  /** The steps in the upgrade guide refer to it by this name. */
   readonly name: string;
   /** Lists what it changes in the state or the configuration. With any finding, the cluster is not ready. */
   readonly find?: (inspected: Inspected) => readonly string[];
