@@ -24,7 +24,7 @@ test.each([
     { datacenter: 'dc1', nodeName: 'server-1' },
     {
       ...{ clock, random, whenCurrent, view: machine.view, logger: silentLogger, isFounding: () => false },
-      membership: { members: async () => [{ name: 'web', status: 'alive' }] },
+      membership: { members: async () => [{ name: 'web', status: 'alive', tags: {} }] },
       audit: () => ({ write: (line) => lines.push(line) }),
     },
   );
