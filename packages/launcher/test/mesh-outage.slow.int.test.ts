@@ -64,10 +64,10 @@ test.each([false, true])(
         await allow('api', source);
         expect(await authorize('web')).toBe(source === 'web');
       }
-      const served = async () =>
-        (await send(server, ROOT, '/../metrics')).text.match(/requests_total.*connect\/authorize.* (\d+)/)[1];
-      // Only the request with the narrow token was forwarded.
-      expect(await served()).toBe('1');
+      // Both tokens read the agent's one copy, so no request was forwarded.
+      const { text: metrics } = await send(server, ROOT, '/../metrics');
+      expect(metrics).toMatch(/requests_total.*config/);
+      expect(metrics).not.toMatch(/requests_total.*connect\/authorize/);
       await eventually('the roots', async () => (await roots()).status === 200);
       const before = await roots();
       await allow('api', 'cron');
@@ -77,8 +77,7 @@ test.each([false, true])(
 
       await eventually('the agent has noticed the outage', async () => (await authorize('cron')) === true);
       expect([await authorize('web'), await authorize('api', API, 'db')]).toEqual([false, 403]);
-      // This token may not read the intentions of `db`, so the agent has none for it.
-      expect(await authorize('cron', NARROW)).toBe(500);
+      expect([await authorize('cron', NARROW), await authorize('api', NARROW, 'db')]).toEqual([true, 403]);
       expect(await roots()).toEqual(before);
     } finally {
       await client.stop();
