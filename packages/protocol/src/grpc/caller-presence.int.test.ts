@@ -1,3 +1,4 @@
+import { once } from 'node:events';
 import { PassThrough } from 'node:stream';
 import { Metadata, ServerInterceptingCall, status } from '@grpc/grpc-js';
 import { silentLogger, systemClock } from '@tribune/platform';
@@ -8,6 +9,7 @@ import { GrpcServer } from './server';
 import { sessionService } from './session-service';
 
 const SERVICE = 'tribune.session.v1.Sessions';
+const LEASES = 'tribune.lease.v1.Leases';
 
 test.each([
   ['on the fast path', []],
@@ -53,6 +55,31 @@ test.each([
   };
   expect([await isAwaited({ cancelled: false, stream: { session } } as any), left]).toEqual([isPresent, []]);
   clock.mockRestore();
+});
+
+test.each([
+  ['the end of its stream', 'runs', {}, 1],
+  ['the end of its stream', 'stops', {}, 0],
+  ['a release', 'stops', { release: true }, 1],
+])('a Hold with %s, at an agent that %s: %j removes %d instances', async (_, state, last, count) => {
+  const instance = { instance: 'web', lease: 'l', address: '', ttlMs: 30_000 };
+  const api = { register: async () => instance, renew: async () => instance, release: jest.fn() };
+  const server = new GrpcServer({ address: '127.0.0.1:0', security: 'plain' }, silentLogger);
+  await server
+    .add(
+      LEASES,
+      leaseService(() => api as any),
+    )
+    .start();
+  const client: any = openClient(LEASES, { address: `127.0.0.1:${server.port}`, security: 'plain' });
+  const call = client.hold().on('error', () => undefined);
+  call.write({ registration: { service: 'web' } });
+  await once(call, 'data');
+  const stopped = state === 'stops' ? server.stop() : undefined;
+  await new Promise((resolve) => call.on('status', resolve).end(last));
+  expect(api.release).toHaveBeenCalledTimes(count);
+  client.close();
+  await (stopped ?? server.stop());
 });
 
 test('an Unlock without a token names the acquisition of its connection, which needs no ping', async () => {

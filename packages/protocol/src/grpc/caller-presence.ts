@@ -7,6 +7,7 @@ import type { Http2Session, Http2Stream } from 'node:http2';
 import { reportMissingInternal, sleep, systemClock } from '@tribune/platform';
 import { ApiError } from '../api/api-error';
 import type { ServedCall } from '../api/origin';
+import { isDismissed } from './http2-sessions';
 
 /** A waiting client is pinged this often. */
 const INTERVAL_MS = 1_000;
@@ -115,6 +116,8 @@ export async function hasClosed(call: ServedCall): Promise<boolean> {
   await new Promise(setImmediate);
   if (call.cancelled) return false;
   const session = streamOf(call as Wrapper)?.session;
+  // The client's own pings fail on such a connection, so it drops that, and ends its streams as it does.
+  if (session && isDismissed(session)) return false;
   const wasConnected = silenceOf(call) < PULSE_MS + PATIENCE_MS;
   return (await isAwaited(call)) || (wasConnected && session!.destroyed);
 }

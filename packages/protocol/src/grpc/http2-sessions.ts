@@ -1,5 +1,5 @@
 import type { Server } from '@grpc/grpc-js';
-import type { Http2Server, ServerHttp2Session } from 'node:http2';
+import type { Http2Server, Http2Session, ServerHttp2Session } from 'node:http2';
 import { foregroundClock, reportMissingInternal } from '@tribune/platform';
 
 /** Shows each new connection of a server to `use`. grpc-js has no way to ask for them. */
@@ -12,6 +12,15 @@ export function http2ServersOf(server: Server): Iterable<Http2Server> {
   if (!http2Servers) reportMissingInternal("grpc-js's http2Servers", "gRPC connections keep that library's own limits");
   return http2Servers?.keys() ?? [];
 }
+
+const stopping = new WeakSet<object>();
+
+export function noteStopping(server: Server): void {
+  for (const one of http2ServersOf(server)) stopping.add(one);
+}
+
+/** Returns whether this process has asked the client of a connection to leave, because its server stops. */
+export const isDismissed = (session: Http2Session): boolean => stopping.has((session as ServerHttp2Session).server);
 
 /** The options with which grpc-js creates its HTTP/2 servers. If they are not found, changes of the result have no effect. */
 function http2OptionsOf(server: Server): { settings?: object } {

@@ -36,6 +36,7 @@ import {
   allowCancellations,
   CANCELLATIONS_OF_CLIENTS,
   limitHandshakes,
+  noteStopping,
   widenConnections,
   widenStreams,
   type Cancellations,
@@ -381,6 +382,7 @@ const DRAIN_MS = 500;
 const CLOSE_MS = 100;
 
 function shutDown(server: Server): Promise<void> {
+  noteStopping(server);
   return new Promise((resolve) => {
     const cut = foregroundClock.setTimer(DRAIN_MS, () => {
       server.forceShutdown();

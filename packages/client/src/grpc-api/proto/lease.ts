@@ -23,7 +23,8 @@ export interface Leases {
    *
    * An agent that cannot renew the lease ends the stream with UNAVAILABLE while a third of the TTL remains. Then, or when the
    * connection breaks, open a stream to another agent and send the registration with the `id` and `lease` of the last response.
-   * Older streams of that lease then have no effect, and end with FAILED_PRECONDITION.
+   * Older streams of that lease then have no effect, and end with FAILED_PRECONDITION. At an agent that is stopping, only `release`
+   * removes the instance.
    */
   hold(request: AsyncIterable<Given<HoldRequest>>, options?: CallOptions): AsyncIterable<Instance>;
 }
