@@ -21,6 +21,8 @@ export interface Method<Args extends readonly unknown[] = never> {
   readonly isWatch?: boolean;
   /** A call can wait indefinitely, so it leaves the pipeline as soon as it has started, like a watch. */
   readonly isWait?: boolean;
+  /** A call can still have to wait after a first query that has not. */
+  readonly hasSeveralQueries?: boolean;
   /** Returns how a client agent can answer a call without the API of a server, as it does over HTTP. */
   readonly atAgent?: (...args: Args) => Operation['atAgent'];
   /** Returns the size of the values that a call writes. */
@@ -74,7 +76,12 @@ export const CATALOG_METHODS: Methods<LocalCalls<CatalogApi>> = {
     place: (query) => query,
     atAgent: ofInstances,
   },
-  executeQuery: { ...read('PreparedQuery'), atAgent: withoutAcls, place: (execution) => execution },
+  executeQuery: {
+    ...read('PreparedQuery'),
+    hasSeveralQueries: true,
+    atAgent: withoutAcls,
+    place: (execution) => execution,
+  },
   virtualAddress: { ...read('Catalog'), atAgent: withoutAcls },
   listDatacenters: read('Catalog'),
   watch: { ...watch(), place: (_service, options) => options },

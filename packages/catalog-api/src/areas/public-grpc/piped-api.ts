@@ -73,7 +73,7 @@ export function pipedApi<Api>(methods: Methods<Api>, sources: Sources<Api>, clie
       run: (own) => (method.isWait && !atAgent ? new Detached(runAt(sources.here(own))) : runAt(sources.here(own))),
       replicated: sources.replica?.(name, args),
     });
-    const outcome = await withApiErrors(() => inTime(call, parts));
+    const outcome = await withApiErrors(() => inTime(call, method, parts));
     call.caller.account?.spendMs(rowsIn(outcome) * ROW_MS);
     if (outcome instanceof Detached) return outcome.result;
     if (!(outcome instanceof Forward)) return outcome;
@@ -128,9 +128,10 @@ function openedLater(open: () => Promise<AsyncIterable<unknown>>): AsyncIterable
 }
 
 /** Sends a call through the pipeline, where a read that waits has a deadline. */
-function inTime(call: GrpcCall, { pipeline, deadlines }: PipedApiParts): unknown {
+function inTime(call: GrpcCall, { hasSeveralQueries }: AnyMethod, { pipeline, deadlines }: PipedApiParts): unknown {
   const outcome = pipeline(call);
-  return call.isRead && !call.hasReadAtOnce && outcome instanceof Promise ? deadlines.limit(outcome, 'read') : outcome;
+  const mayWait = hasSeveralQueries || !call.hasReadAtOnce;
+  return call.isRead && mayWait && outcome instanceof Promise ? deadlines.limit(outcome, 'read') : outcome;
 }
 
 /** Hides a promise from the pipeline, which would count the whole wait as work in progress. */
