@@ -62,7 +62,9 @@ export const unlessForwarded = async <Result, Next>(
   const settled = await outcome;
   if (!(settled instanceof Forward)) return next(settled);
   const { to, datacenter, remainingMs, fallback } = settled;
-  return fallback ? new Forward(to, datacenter, remainingMs, fallback.map(next)) : settled;
+  // A stored response is complete.
+  const mapped = fallback?.map((found: Result | Stored) => (found instanceof Stored ? found : next(found)));
+  return mapped ? new Forward(to, datacenter, remainingMs, mapped) : settled;
 };
 
 /** Returns the result of a read that does not block, in an operation that no client agent answers. */
