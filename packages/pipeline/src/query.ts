@@ -32,6 +32,8 @@ interface QueryScope {
 
 /** A query that is evaluated for each caller. */
 export interface DirectQuery<Response> extends QueryScope {
+  /** Stored rows cannot serve it, so a client agent asks a server if it must store the answer for an outage. */
+  readonly isStoredAsResponse?: boolean;
   /** `tables` has the rows of the tenant, and with `access.isFiltered` only those that the token may read. */
   evaluate(tables: ReadTables, read: GrantedRead): Response | Promise<Response>;
 }

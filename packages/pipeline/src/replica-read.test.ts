@@ -1,3 +1,4 @@
+import { TO_SERVER } from './outcome';
 import type { Read } from './read';
 import type { Parts } from './stage';
 import { fromReplica } from './replica-read';
@@ -16,4 +17,15 @@ test('a default read asks for its fence while it waits for a subscription, and o
   expect(fenceWhileWaiting({ consistency: 'default' }, true)).toBeUndefined();
   expect(fenceWhileWaiting({ consistency: 'stale' })).toBeUndefined();
   expect(fenceWhileWaiting({ consistency: 'default', isLocal: true })).toBeUndefined();
+});
+
+test.each([
+  ['is left to a server, whose response can be stored', true, TO_SERVER],
+  ['uses the replica if the agent stores no answers', false, 'answered'],
+])('a stale prepared query %s', (_, isDurable, expected) => {
+  const permits = { areUnrestricted: true, get: () => ({ isCounted: false }) };
+  const parts = { permits, stored: { rule: { isDurable: () => isDurable } } } as unknown as Parts;
+  const query = { topics: [], access: {}, isStoredAsResponse: true, evaluate: () => undefined };
+  const read = { operation: { reach: {}, question: {} }, query, options: { consistency: 'stale' } } as unknown as Read;
+  expect(fromReplica(read, parts, () => 'answered')).toBe(expected);
 });

@@ -18,15 +18,20 @@ export function fromReplica(read: Read, parts: Parts, next: Step<Read>): Outcome
   return outcome;
 }
 
-function subscribe(read: Read, { view, permits, ways }: Parts, next: () => Outcome<unknown>): Outcome<unknown> {
+function subscribe(read: Read, { view, permits, stored, ways }: Parts, next: () => Outcome<unknown>): Outcome<unknown> {
   if (!permits || read.operation.reach.answeredBy === 'agent') return view.withTopics(read.query.topics, next);
-  if (read.query.isForServers) return TO_SERVER;
+  if (read.query.isForServers || needsStoredResponse(read, stored)) return TO_SERVER;
   return chain(permitFor(read, permits), (permit) => {
     read.permit = permit;
     if (!permit || isLeftToServers(read, permit, view)) return TO_SERVER;
     if (ways) ways.cache.count++;
     return next();
   });
+}
+
+function needsStoredResponse({ operation, query }: Read, stored: Parts['stored']): boolean {
+  const question = 'evaluate' in query && query.isStoredAsResponse ? operation.question : undefined;
+  return question !== undefined && stored?.rule.isDurable(question) === true;
 }
 
 function permitFor({ operation: { caller }, query, options }: Read, permits: Permits): ReturnType<Permits['get']> {

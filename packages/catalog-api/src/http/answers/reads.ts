@@ -70,8 +70,7 @@ export class Reads {
       access: PUBLIC,
       acceptsAnyToken: true,
       crossesTenants: true,
-      // Stored rows cannot serve it during an outage, so the agent needs a server's response to store.
-      isForServers: call.question?.isDiscovery && call.question.ageMsMax !== undefined,
+      isStoredAsResponse: true,
       evaluate: async (_tables, { freshness }) => {
         const result = await evaluate(isStale);
         if (result instanceof Forward) return result;
