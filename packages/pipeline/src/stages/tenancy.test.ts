@@ -96,3 +96,21 @@ test.each([
     expected,
   );
 });
+
+test.each([
+  ['a proposal', 'allow', false, { atAgent: 'proposal' }, true],
+  ['a registration', 'allow', false, { reach: { answeredBy: 'agent', tenancy: 'namespace' } }, true],
+  ['a proposal', 'allow', true, { atAgent: 'proposal' }, false],
+  ['a proposal', 'deny', false, { atAgent: 'proposal' }, false],
+  ['a forwarded write', 'allow', false, {}, false],
+])(
+  'a client agent resolves the token before it decodes %s, with the default %s and a known token (%s), only if needed',
+  async (_, defaultPolicy, isKnown, request, isResolved) => {
+    const agent = loadingAgent(true);
+    const known = Object.create(agent.tenancy, { isKnown: { value: true } });
+    const access = { isEnabled: true, defaultPolicy, knows: () => isKnown };
+    const client = { ...agent, tenancy: known, view: { isPartial: true }, access };
+    const operation = operationOf(request, () => agent.view.atLeast(9).then(() => UNLIMITED_GRANT));
+    expect(await tenancy(client, ({ hasTenants }) => hasTenants)(operation)).toBe(isResolved);
+  },
+);

@@ -1,3 +1,4 @@
+import type { AccessControl } from '@tribune/acl';
 import { sleep } from '@tribune/platform';
 import type { Fence } from '@tribune/replica';
 import type { Caller } from '../caller';
@@ -53,8 +54,10 @@ class Decoding {
         isLoading && operation.reach.namesEdition && !view.isPartial ? this.firstStateEndsMs - clock.monotonicMs() : 0;
       return leftMs > 0 ? Promise.race([view.atLeast(1), sleep(clock, leftMs)]) : undefined;
     }
-    const forToken = (): Promise<unknown> | undefined =>
-      view.isPartial || isForAnother(operation, this.parts) ? undefined : untilTokenIsKnown(operation, fence);
+    const forToken = (): Promise<unknown> | undefined => {
+      if (view.isPartial) return untilTokenIsResolved(operation, access);
+      return isForAnother(operation, this.parts) ? undefined : untilTokenIsKnown(operation, fence);
+    };
     return isLoading && access.isEnabled ? known.confirm?.().then(forToken) : forToken();
   }
 
@@ -106,6 +109,20 @@ class Decoding {
     if (!this.isOutdated(operation)) throw error;
     return this.run(operation);
   }
+}
+
+/**
+ * A client agent catches up when it first resolves the token of a tenant. It need not wait for that if ACLs deny by default, because
+ * that token's write to the default tenant is then refused.
+ */
+function untilTokenIsResolved(
+  { caller, reach, atAgent }: Operation,
+  access: AccessControl,
+): Promise<unknown> | undefined {
+  if (!access.isEnabled || access.defaultPolicy !== 'allow' || caller.token === '' || access.knows?.(caller.token))
+    return undefined;
+  const isDecodedHere = atAgent === 'proposal' || (reach.answeredBy === 'agent' && reach.tenancy !== 'none');
+  return isDecodedHere ? Promise.try(() => caller.grant()).catch(() => undefined) : undefined;
 }
 
 /** A server that lacks the token can also lack the switch. */
