@@ -11,7 +11,7 @@ import {
 import type { Account } from '@tribune/client-limits';
 import type { Origin } from '@tribune/protocol';
 import type { Requester } from '@tribune/replica';
-import { DEFAULT_TENANT, type Tenant } from '@tribune/tenancy';
+import { DEFAULT_TENANT, isDefaultTenant, type Tenant } from '@tribune/tenancy';
 import { chain } from './chain';
 
 /** Who asks: the token of a request, what it may do, and where the request comes from. */
@@ -92,6 +92,13 @@ export class Caller implements Requester {
   get isTenantUnknown(): boolean {
     const { found } = this;
     return found !== undefined && !('error' in found) && found.isTenantUnknown === true;
+  }
+
+  /** Whether {@link findTenant} has found another tenant than the default one, or could not rule that out. */
+  get mayHaveTenant(): boolean {
+    const { found } = this;
+    if (found === undefined || 'error' in found) return false;
+    return found.isTenantUnknown === true || !isDefaultTenant(found.tenant ?? DEFAULT_TENANT);
   }
 
   /** The tenant of the token, after {@link findTenant}. Throws if the token could not be resolved. */

@@ -1,7 +1,7 @@
 import { NO_ACCESS_CONTROL, UNLIMITED_GRANT } from '@tribune/acl';
 import { Fence } from '@tribune/replica';
 import { Caller } from '../caller';
-import { Waiting } from '../outcome';
+import { TO_SERVER, Waiting } from '../outcome';
 import { tenancy } from './tenancy';
 import { tokenTenant } from './token';
 
@@ -97,20 +97,25 @@ test.each([
   );
 });
 
+const PROPOSAL = { atAgent: 'proposal' };
+const REGISTRATION = { reach: { answeredBy: 'agent', tenancy: 'namespace' } };
+const [catchesUp, lags] = [true, false];
+
 test.each([
-  ['a proposal', 'allow', false, { atAgent: 'proposal' }, true],
-  ['a registration', 'allow', false, { reach: { answeredBy: 'agent', tenancy: 'namespace' } }, true],
-  ['a proposal', 'allow', true, { atAgent: 'proposal' }, false],
-  ['a proposal', 'deny', false, { atAgent: 'proposal' }, false],
-  ['a forwarded write', 'allow', false, {}, false],
+  ['a proposal has its tenant', 'allow', PROPOSAL, { tenant: SHOP }, catchesUp, 'shop'],
+  ['a registration has its tenant', 'allow', REGISTRATION, { tenant: SHOP }, catchesUp, 'shop'],
+  ['a server takes a proposal if the agent stays behind', 'allow', PROPOSAL, { tenant: SHOP }, lags, TO_SERVER],
+  ['a server takes it if the token is not resolved', 'allow', PROPOSAL, { isTenantUnknown: true }, lags, TO_SERVER],
+  ['the agent proposes it for a token without a tenant', 'allow', PROPOSAL, {}, lags, 'default'],
+  ['a default of deny spares the question', 'deny', PROPOSAL, { tenant: SHOP }, catchesUp, 'default'],
 ])(
-  'a client agent resolves the token before it decodes %s, with the default %s and a known token (%s), only if needed',
-  async (_, defaultPolicy, isKnown, request, isResolved) => {
+  'at a client agent that has not learned of tenants, %s',
+  async (_, defaultPolicy, request, grant, isInTime, expected) => {
     const agent = loadingAgent(true);
     const known = Object.create(agent.tenancy, { isKnown: { value: true } });
-    const access = { isEnabled: true, defaultPolicy, knows: () => isKnown };
-    const client = { ...agent, tenancy: known, view: { isPartial: true }, access };
-    const operation = operationOf(request, () => agent.view.atLeast(9).then(() => UNLIMITED_GRANT));
-    expect(await tenancy(client, ({ hasTenants }) => hasTenants)(operation)).toBe(isResolved);
+    const client = { ...agent, tenancy: known, view: { isPartial: true }, access: { isEnabled: true, defaultPolicy } };
+    const resolve = () => (isInTime ? agent.view.atLeast(9) : later()).then(() => ({ ...UNLIMITED_GRANT, ...grant }));
+    const handle = ({ hasTenants, caller }) => (hasTenants ? caller.tenant.namespace : 'default');
+    expect(await tenancy(client, tokenTenant(client, handle))(operationOf(request, resolve))).toBe(expected);
   },
 );

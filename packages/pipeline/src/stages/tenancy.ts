@@ -119,10 +119,10 @@ function untilTokenIsResolved(
   { caller, reach, atAgent }: Operation,
   access: AccessControl,
 ): Promise<unknown> | undefined {
-  if (!access.isEnabled || access.defaultPolicy !== 'allow' || caller.token === '' || access.knows?.(caller.token))
-    return undefined;
+  if (!access.isEnabled || access.defaultPolicy !== 'allow' || caller.token === '') return undefined;
   const isDecodedHere = atAgent === 'proposal' || (reach.answeredBy === 'agent' && reach.tenancy !== 'none');
-  return isDecodedHere ? Promise.try(() => caller.grant()).catch(() => undefined) : undefined;
+  const found = isDecodedHere ? caller.findTenant() : undefined;
+  return found instanceof Promise ? found : undefined;
 }
 
 /** A server that lacks the token can also lack the switch. */

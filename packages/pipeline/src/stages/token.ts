@@ -31,7 +31,8 @@ export const tokenTenant: Stage<Operation> = ({ fence, stored }, next) => {
   };
   return (operation) => {
     const { hasTenants, reach, isRead, caller } = operation;
-    if (!hasTenants) return next(operation);
+    // The agent has failed to catch up with the token, so it may not know yet that tenants are enabled.
+    if (!hasTenants) return caller.mayHaveTenant && operation.atAgent === 'proposal' ? TO_SERVER : next(operation);
     if (!(stored?.hasDiscovery && reach.isDiscovery && isRead && stored.rule.isInDoubt)) return withTenant(operation);
     // While no server can tell the tenant, the stored answers can.
     return stored.tenantOf(caller.token).then((tenant) => {
