@@ -55,6 +55,17 @@ test('stale reads wait a second at most for a silent server, unless they have a 
   expect([await bounded, shared.recent()]).toEqual([status(7), status(7)]);
 });
 
+test.each([
+  [true, 250, { lastContactMs: 320 }],
+  [true, 1_000, expect.any(Promise)],
+  [false, 250, expect.any(Promise)],
+])("only a client agent (%s) uses the feed's report that is %d ms old", (isPartial, ms, expected) => {
+  const { shared, view, time } = remote();
+  Object.assign(view, { isPartial, lastProgress: { lastContactMs: 20, atMs: 0 } });
+  time.ms = ms;
+  expect(shared.recent()).toEqual(expected);
+});
+
 test('a read with a bound on staleness gets a new status', async () => {
   const { shared, answers } = remote();
   const first = shared.get();

@@ -10,7 +10,7 @@ type Contact = Pick<LeaderStatus, 'lastContactMs'> & { readonly leaderAddress?: 
 const REUSE_MS = 100;
 /** If the feed reports a more recent contact than this, its server has a leader, and need not be asked. */
 const IN_CONTACT_MS = 500;
-/** After that, the feed's report serves for this long, with its age added. Clients that compare the sum with a limit allow seconds. */
+/** At a client agent, the feed's report then serves for this long, with its age added, because that is the age of its rows. */
 const REPORT_MS = 1_000;
 /** A stale read waits this long for the status. It has its rows already, and a silent server is given up only after many seconds. */
 const WAIT_MS = 1_000;
@@ -27,7 +27,7 @@ export class SharedStatus {
 
   constructor(
     private readonly state: Pick<StateApi, 'status'>,
-    private readonly view: Pick<View, 'disconnectedMs' | 'lastProgress'>,
+    private readonly view: Pick<View, 'disconnectedMs' | 'lastProgress' | 'isPartial'>,
     private readonly clock: Pick<Clock, 'monotonicMs'>,
   ) {}
 
@@ -39,7 +39,8 @@ export class SharedStatus {
     if (ageMs < REUSE_MS) return last!;
     const isUsable = received && this.view.disconnectedMs === 0 && this.clock.monotonicMs() < received.untilMs;
     if (isUsable) return received.contact;
-    if (ageMs < REPORT_MS) return { lastContactMs: last!.lastContactMs + Math.ceil(ageMs / REUSE_MS) * REUSE_MS };
+    if (this.view.isPartial && ageMs < REPORT_MS)
+      return { lastContactMs: last!.lastContactMs + Math.ceil(ageMs / REUSE_MS) * REUSE_MS };
     const status = this.get();
     if (!(status instanceof Promise)) return status;
     return this.overdueSinceMs === undefined
