@@ -94,7 +94,8 @@ test('every token gets the response of the server, whatever other tokens have re
   const comparable = ({ status, text, headers: { date: _, 'keep-alive': __, ...headers } }: Answer) => ({
     status,
     text,
-    headers,
+    // A stale read at a client agent reports the age of its own rows.
+    headers: { ...headers, 'x-consul-lastcontact': Number(headers['x-consul-lastcontact']) < 1_500 },
   });
   for (const path of [...READS, '/kv/other', '/kv/?recurse', '/catalog/services?filter=%28'])
     for (const token of [ROOT, wide, narrow, '', randomUUID()]) {
@@ -242,12 +243,15 @@ test('without a server, cached reads go on and tell their age', async () => {
   const path = '/health/service/web?cached';
   const before = [(await ask(client, whole, path)).text, (await ask(client, filtered, path)).text];
   expect(before[0]).not.toBe(before[1]);
+  // Both tokens read the agent's rows of that service. Of this list it has only a server's response.
+  const fetched = '/catalog/gateway-services/web?cached';
+  expect((await ask(client, filtered, fetched)).status).toBe(200);
   await server.kill();
   await eventually('the age grows', async () => Number((await ask(client, whole, path)).headers.age) > 1);
   const hit = (text: string | undefined) => ({ status: 200, text, headers: { 'x-cache': 'HIT' } });
   expect([await ask(client, whole, path), await ask(client, filtered, path)]).toMatchObject(before.map(hit));
   const limited = (control: string) =>
-    client.http.send('GET', `/v1${path}`, undefined, { 'X-Consul-Token': filtered, 'Cache-Control': control });
+    client.http.send('GET', `/v1${fetched}`, undefined, { 'X-Consul-Token': filtered, 'Cache-Control': control });
   const answers = [limited('max-age=1, stale-if-error=600'), limited('max-age=1'), ask(client, '', path)];
   expect((await Promise.all(answers)).map(({ status }) => status)).toEqual([200, 500, 500]);
 });
