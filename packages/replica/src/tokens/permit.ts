@@ -74,12 +74,14 @@ export class TokenLease extends Lease {
   }
 }
 
-/** A topic remembers this many of its latest readers. */
+/** A topic remembers this many of its readers. */
 const READERS_MAX = 32;
 
 export class TopicLease extends Lease {
   /** One of these takes over when the sponsor goes. */
   readonly readers = new Set<TokenLease>();
+  /** For a token, the version of the rows that was last checked, and whether the token may read all of them. */
+  readonly checked = new WeakMap<TokenLease, { readonly version: number; readonly isWhole: boolean }>();
 
   constructor(
     id: number,
@@ -89,9 +91,12 @@ export class TopicLease extends Lease {
     super(id);
   }
 
+  /** A reader that is kept as long as the topic is forgotten last, because the others can all be gone when it is needed. */
   addReader(token: TokenLease): void {
     const { readers } = this;
-    if (readers.add(token).size > READERS_MAX) readers.delete(readers.values().next().value!);
+    if (readers.add(token).size <= READERS_MAX) return;
+    const brief = readers.values().find(({ stage, keepMs }) => stage === 'ended' || keepMs < this.keepMs);
+    readers.delete(brief ?? readers.values().next().value!);
   }
 }
 

@@ -1,7 +1,7 @@
 import { canReadTopicName, canReadWhole, decodeTerms, UNLIMITED, type DecodedTerms, type Lack } from '@tribune/acl';
 import { BoundedMap, declareSize, type Clock } from '@tribune/platform';
 import { NO_ACLS, type FeedEvent, type FeedRequest, type Topic } from '@tribune/protocol';
-import { topicKey, topicSnapshot, type Delta, type Replica } from '@tribune/state-store';
+import { topicKey, topicSnapshot, type Replica } from '@tribune/state-store';
 import { DEFAULT_TENANT, isSameTenant } from '@tribune/tenancy';
 import type { AgeRule } from '../age-rule';
 import { BEFORE_TOKEN_IDS, idAfter } from '../subscription-ids';
@@ -265,11 +265,31 @@ export class TokenTopics implements Permits {
       const again = (): Asked => this.permitFor(token, topic, use, patience - 1);
       return patience > 0 ? (stage === 'asked' ? token : lease).decided.then(again) : undefined;
     }
+    if (use === 'cached' && !this.outlastsSponsor(lease, token)) return undefined;
     lease.use(keepMsOf(use));
     lease.addReader(token);
     return lease.stage === 'asked'
       ? lease.decided.then(() => permitOf(token, lease, use))
       : permitOf(token, lease, use);
+  }
+
+  /**
+   * Returns whether the token still gets its answer in an outage after the sponsor has gone. Otherwise it needs a server's response,
+   * which is kept for it. No such response replaces the entries that authorize connections.
+   */
+  private outlastsSponsor(lease: TopicLease, token: TokenLease): boolean {
+    const { sponsor, topic } = lease;
+    return sponsor === token || topic.kind === 'entries' || this.feed.isStored?.(topic) || this.readsAll(token, lease);
+  }
+
+  private readsAll(token: TokenLease, { id, topic, checked }: TopicLease): boolean {
+    const { replica } = this.feed;
+    const [known, version] = [checked.get(token), replica.versionOf(id)];
+    if (known?.version === version) return known.isWhole;
+    const rows = Iterator.from(topicSnapshot(replica.view.tables, topic));
+    const isWhole = rows.every((row) => canReadWhole(token.granted!.authorizer, row));
+    checked.set(token, { version, isWhole });
+    return isWhole;
   }
 
   /** What is watched always pays. Keys that are only read leave half of the room to that. */
@@ -314,14 +334,10 @@ export class TokenTopics implements Permits {
   }
 
   /** Returns another token that has read the topic, and may read all its rows. */
-  private successorOf({ readers, sponsor, topic, stage }: TopicLease): TokenLease | undefined {
-    const rows = (): Iterable<Delta> => topicSnapshot(this.feed.replica.view.tables, topic);
+  private successorOf(lease: TopicLease): TokenLease | undefined {
     const fits = (token: TokenLease): boolean =>
-      token !== sponsor &&
-      token.isCurrent &&
-      token.idleMs <= token.keepMs &&
-      Iterator.from(rows()).every((row) => canReadWhole(token.granted!.authorizer, row));
-    return stage === 'granted' ? readers.values().find(fits) : undefined;
+      token !== lease.sponsor && token.isCurrent && token.idleMs <= token.keepMs && this.readsAll(token, lease);
+    return lease.stage === 'granted' ? lease.readers.values().find(fits) : undefined;
   }
 
   private weigh(lease: TopicLease, event: FeedEvent & { kind: 'snapshot' | 'deltas' }): void {

@@ -82,6 +82,18 @@ describe("a client agent's topic", () => {
     }),
   );
 
+  test('leaves a cached read to a server if its token could not keep the rows until an outage', () =>
+    withAgent({}, async ({ cluster, server, read, token, sleep }) => {
+      for (const key of ['open', 'secret']) await cluster.json(server, `PUT /kv/app/${key}`, key);
+      const partial = await token(`${READ_ALL} key "app/secret" { policy = "deny" }`);
+      await read(PATH, (await token()).SecretID);
+      const { text } = await read(`${PATH}&cached`, partial.SecretID);
+      await sleep(100_000);
+      server.process.kill();
+      await sleep(5_000);
+      expect(await read(`${PATH}&cached`, partial.SecretID)).toMatchObject({ status: 200, text });
+    }));
+
   test('serves a read that counts for a rate limit as soon as the server has failed to', () =>
     withAgent({}, async ({ cluster, server, client, read, token, sleep }) => {
       await cluster.json(server, 'PUT /kv/app/color', 'blue');
