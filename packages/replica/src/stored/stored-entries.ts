@@ -93,9 +93,11 @@ export class StoredEntries {
       .map(([key, entry]) => [key.slice(prefix.length), entry]);
   }
 
-  /** Returns whether any answer shows this service or node. */
+  /** Returns whether any answer of the present cluster shows this service or node. */
   shows(topic: Topic): boolean {
-    return Iterator.from(this.entries.values()).some(({ shown }) => shown !== undefined && includes(shown, topic));
+    return Iterator.from(this.entries).some(
+      ([key, { shown }]) => shown !== undefined && !key.startsWith(FORMER) && includes(shown, topic),
+    );
   }
 
   /** Without a text, or with one that is too long, the key is removed. `show` is called only for a new text. */
