@@ -142,7 +142,9 @@ describeActions(
       title: 'remove a dead server, after the removal of a healthy one is refused',
       arrange: async (scene) => {
         const dead = await killFollower(scene);
-        await scene.api('POST /v1/operator/raft/transfer-leader');
+        // The leader has not missed the dead server yet, and could choose it.
+        const { ID } = (await peers(scene)).find((peer) => !peer.Leader && peer.ID !== dead.ID);
+        await scene.api(`POST /v1/operator/raft/transfer-leader?id=${ID}`);
         return dead;
       },
       path: 'raft',
