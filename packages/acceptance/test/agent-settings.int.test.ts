@@ -40,7 +40,7 @@ test.each([
   ['PUT /kv/a', 413],
   ['PUT /snapshot', 403],
 ])('after a server has refused the upload of %s, the next request gets its response', async (line, status) => {
-  for (let round = 0; round < 3; round++) {
+  for (let round = 0; round < 20; round++) {
     expect(await statusOf(client, line, LARGE, { 'X-Consul-Token': '' })).toBe(status);
     expect(await statusOf(client, 'GET /status/leader')).toBe(200);
   }

@@ -224,6 +224,7 @@ export { AgentService } from './grpc/agent-service';
 export { connectAgent, type AgentClient } from './client/agent-client';
 export { addRelay, type OfferedStream, type RelayOptions } from './grpc/relayed-service';
 export { tunnelService } from './grpc/tunnel-service';
+export { VirtualSocket } from './grpc/virtual-socket';
 export { PEER_RESOURCES, type InstanceRecord, type PeerResources } from './grpc/peer-resources';
 export {
   PEER_MESSAGE_BYTES_MAX,

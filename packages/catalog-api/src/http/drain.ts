@@ -1,6 +1,7 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { systemClock } from '@tribune/platform';
 import { announcesBody } from '@tribune/platform/http';
+import { VirtualSocket } from '@tribune/protocol';
 
 /** After an early answer, the rest of the body is read and dropped up to this size. */
 const DRAIN_BYTES_MAX = 4 * 1_048_576;
@@ -45,7 +46,8 @@ function drain(request: IncomingMessage, response: ServerResponse): void {
  */
 function closeAfterAnswer({ socket }: IncomingMessage): void {
   socket.destroySoon = () => {
-    socket.end();
+    // A gRPC call has no such half-close. The agent at its other end closes it after the answer.
+    if (!(socket instanceof VirtualSocket)) socket.end();
     const timer = systemClock.setTimer(DRAIN_MS, () => socket.destroy());
     socket.once('close', () => timer.cancel());
   };
