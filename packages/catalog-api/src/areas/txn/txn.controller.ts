@@ -62,7 +62,8 @@ export class TxnController {
       ? await Promise.all(given.map((operation, at) => storedOperation(call, this.fence, operation, tenants[at]!)))
       : given.map((operation) => qualifiedOperation(call, call.tenant, operation));
     const run = QueryRun.of(this.resources, call);
-    const respond = (outcome: WholeOutcome): Promise<Reply> => replyOf(outcome, isReadOnly, call, run);
+    const respond = async (outcome: WholeOutcome): Promise<Answering> =>
+      (await this.lacksTenant(call, outcome)) ? TO_SERVER : replyOf(outcome, isReadOnly, call, run);
     if (errors.length > 0) return respond({ kind: 'txn', results: [], errors });
     if (isBulk(call) && operations.length > 0) {
       checkBulk(operations);
@@ -70,6 +71,14 @@ export class TxnController {
     }
     if (isReadOnly) return unlessForwarded(this.txn.read(operations, isStale, run, call), respond);
     return this.txn.write(call.query.has('lasting') ? operations.map(asLasting) : operations, call.caller, respond);
+  }
+
+  /** A client agent that has missed the switch for tenants proposes a tenant's keys as those of the default one, which is denied. */
+  private async lacksTenant(call: Call, { errors }: WholeOutcome): Promise<boolean> {
+    if (!this.permits || call.hasTenants || !errors.some(({ what }) => what.startsWith('Permission denied')))
+      return false;
+    await call.confirmTenancy();
+    return call.hasTenants;
   }
 
   private async bodyOf(call: Call): Promise<Buffer> {

@@ -244,3 +244,25 @@ test('a client agent whose feed dials a server without power soon tries another'
       await timeline.sleep(20_000);
     }
   }));
+
+test("a tenant's transaction succeeds at an agent that has missed the switch for tenants", () =>
+  withCluster({ seed: 1, servers: 1, clientAgents: 1, hasTenants: false }, async (cluster) => {
+    const [server, agent] = [cluster.servers[0], cluster.clientAgents[0]];
+    const txn = (token) =>
+      cluster.clients.http(agent, { method: 'PUT', path: '/txn', token, body: [{ KV: { Verb: 'set', Key: 'a' } }] });
+    await txn(TOKENS.operator);
+    agent.process.pause();
+    const SecretID = '00000000-0000-4000-8000-000000000091';
+    const response = txn(SecretID);
+    await cluster.timeline.sleep(50);
+    await cluster.json(server, 'PUT /operator/tenancy', { Enabled: true });
+    await cluster.json(server, 'PUT /namespace', { Name: 'shop' });
+    await cluster.json(server, 'PUT /acl/policy?ns=shop', {
+      Name: 'keys',
+      Rules: 'key_prefix "" { policy = "write" }',
+    });
+    await cluster.json(server, 'PUT /acl/token?ns=shop', { SecretID, Policies: [{ Name: 'keys' }] });
+    agent.process.resume();
+    expect((await response).status).toBe(200);
+    expect(await cluster.json(server, 'GET /kv/?keys&ns=shop')).toEqual(['a']);
+  }));
