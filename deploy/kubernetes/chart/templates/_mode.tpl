@@ -51,6 +51,11 @@
 {{ .name }}{{ if include "tribune.isSecure" .root }}-secure{{ end }}
 {{- end }}
 
+{{/* The running pods still need their ConfigMap after Kubernetes has refused the other mode, so Argo CD must not prune it first. */}}
+{{- define "tribune.prunedLast" -}}
+argocd.argoproj.io/sync-options: PruneLast=true
+{{- end }}
+
 {{/* The labels by which a workload selects the pods of a `component`. Kubernetes lets nobody change them, so it refuses the other mode. */}}
 {{- define "tribune.workloadLabels" -}}
 {{ include "tribune.selector" .root }}

@@ -6,9 +6,10 @@
 {{- $domain := include "tribune.certificateDomain" . }}
 {{- if and $present $isSecure }}
   {{- $certified := dig "metadata" "annotations" "tribune/domain" "" $present }}
-  {{- if not $certified }}
+  {{- /* A refused upgrade with the chart of 0.6.0 removes the annotation. */}}
+  {{- if and (not $certified) (ne (include "tribune.foundMode" .) "secure") }}
     {{- fail (printf "The Secret %s is left from an installation with mode=manual. Set that mode to continue it. To start anew, delete that Secret and the servers' volumes." $name) }}
-  {{- else if ne $certified $domain }}
+  {{- else if and $certified (ne $certified $domain) }}
     {{- fail (printf "The Secret %s has certificates for %s, but the datacenter and the domain are now %s. Keep the former ones. To start anew, delete that Secret and the servers' volumes." $name $certified $domain) }}
   {{- end }}
 {{- end }}

@@ -9,6 +9,8 @@ apiVersion: v1
 kind: ConfigMap
 metadata:
   name: {{ include "tribune.configMapName" (dict "root" . "name" $name) }}
+  annotations:
+    {{- include "tribune.prunedLast" . | nindent 4 }}
   labels:
     {{- include "tribune.selector" . | nindent 4 }}
 data:

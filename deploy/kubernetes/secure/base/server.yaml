@@ -17,6 +17,8 @@ apiVersion: v1
 kind: ConfigMap
 metadata:
   name: tribune-server-secure
+  annotations:
+    argocd.argoproj.io/sync-options: PruneLast=true
   labels:
     app.kubernetes.io/name: tribune
     app.kubernetes.io/instance: tribune

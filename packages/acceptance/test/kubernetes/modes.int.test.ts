@@ -46,6 +46,7 @@ describe.each(LAYOUTS)('with the components %s', (layout, values) => {
     await expectSecure(release);
     const first = await secrets();
     await expect(apply(',mode=manual')).rejects.toThrow('has mode=secure');
+    await kubernetes.run(`kubectl annotate secret ${release}-secrets tribune/domain-`);
     await apply();
     await uninstall(release);
     await expect(apply(',mode=manual')).rejects.toThrow('has mode=secure');

@@ -52,6 +52,8 @@ apiVersion: v1
 kind: ConfigMap
 metadata:
   name: {{ include "tribune.configMapName" (dict "root" .root "name" $name) }}
+  annotations:
+    {{- include "tribune.prunedLast" .root | nindent 4 }}
   labels:
     {{- include "tribune.selector" .root | nindent 4 }}
 data:
