@@ -12,7 +12,7 @@ export { LeafCertificates } from './leaf-certificates/leaf-certificates';
 export type { Leaf, LeafOwner } from './leaf-certificates/leaf';
 export type { Recording } from './stored/recordings';
 export { isDiscoveryTopic } from './stored/stored-rows';
-export type { Question } from './stored/question';
+export { PASSING, type Question } from './stored/question';
 export type { Recalled } from './stored/recall';
 export type { OutageRule, ServerResult } from './stored/outage-rule';
 export type { ShownRow } from './stored/shown';

@@ -208,6 +208,10 @@ export class Call implements Operation<Reply>, Demand {
     return this.query.get('datacenter') || this.query.get('dc');
   }
 
+  get isOfThisDatacenter(): boolean {
+    return this.datacenter === '' || this.datacenter === this.decoded.here;
+  }
+
   get hops(): number {
     return passedBy(this.request, this.decoded.here).length;
   }

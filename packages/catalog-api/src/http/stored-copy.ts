@@ -1,23 +1,36 @@
 /** These functions convert between HTTP and the stored answers of a client agent. The pipeline decides when one is given. */
 import { gunzipSync } from 'node:zlib';
+import { ANONYMOUS_SECRET } from '@tribune/acl';
 import { REVIEWED_BYTES_MAX, type KeptAnswer } from '@tribune/pipeline/forwarding';
 import { encodeJson, isObject, parseGoDuration } from '@tribune/http-api';
 import { keyOf, type Stored } from '@tribune/pipeline';
 import { ownedBuffer } from '@tribune/platform';
 import {
   isDiscoveryTopic,
+  PASSING,
   type Question,
   type ServerResult,
   type ShownRow,
   type StoredAnswers,
 } from '@tribune/replica';
-import { inPartition, qualify, tenant } from '@tribune/tenancy';
+import { inPartition, qualify, tenant, type StoredName } from '@tribune/tenancy';
 import { acceptedAgeS } from './cache-control';
 import type { Call } from './call';
 import { acceptsGzip } from './gzip';
 import { encodedLength, type Reply } from './reply';
 
 const NOT_IN_KEY: ReadonlySet<string> = new Set(['index', 'wait', 'token', 'stale', 'max_stale', 'cached']);
+/** With any other parameter, a response can lack instances that exist. */
+const HIDE_NOTHING: ReadonlySet<string> = new Set([
+  ...NOT_IN_KEY,
+  'consistent',
+  'pretty',
+  'dc',
+  'ns',
+  'partition',
+  'near',
+  'passing',
+]);
 /** A body of this length is `null`, or an empty list or map. */
 const EMPTY_BYTES_MAX = 'null\n'.length;
 /** A larger response is not compared with other answers. */
@@ -26,6 +39,27 @@ const COMPARED_BYTES_MAX = 4 << 20;
 /** Executing a prepared query counts. */
 const isDiscovery = ({ isRead, reach, route, tail }: Call): boolean =>
   isRead && (reach.isDiscovery || (route === '/v1/query/' && tail.endsWith('/execute')));
+
+function listingOf(call: Call): Question['listing'] {
+  const { route, query, topics, caller } = call;
+  const isOfNode = route === '/v1/catalog/node/' || route === '/v1/catalog/node-services/';
+  const isOfService = route === '/v1/catalog/service/' || route === '/v1/health/service/';
+  if (!(isOfNode || isOfService) || !topics || !call.isOfThisDatacenter || caller.isTenantUnknown) return undefined;
+  if (query.canonical(HIDE_NOTHING) !== '') return undefined;
+  if (isOfNode)
+    return {
+      topic: { kind: 'node', node: inPartition(call.tenant.partition, call.tail) },
+      scope: call.tenant.namespace,
+    };
+  const topic = topics.find(({ kind }) => kind === 'service');
+  return topic && { topic, scope: query.has('passing') ? PASSING : undefined };
+}
+
+function showsOf(call: Call): Question['shows'] {
+  if (call.route === '/v1/catalog/nodes') return 'nodes';
+  if (call.route === '/v1/query/') return isDiscovery(call) && call.isOfThisDatacenter ? 'selection' : undefined;
+  return call.route.startsWith('/v1/catalog/') ? 'addresses' : undefined;
+}
 
 /** Returns undefined for a request that the stored answers do not concern. */
 export function questionOf(call: Call): Question | undefined {
@@ -48,6 +82,8 @@ export function questionOf(call: Call): Question | undefined {
     isCached,
     isBlocking: Number(query.get('index')) > 0 && !call.hasWaited,
     list: call.path,
+    shows: showsOf(call),
+    listing: listingOf(call),
     merged: query.has('merge-central-config') ? { connect: call.route.endsWith('/connect/') } : undefined,
   };
 }
@@ -77,11 +113,19 @@ export function keepResponse(
   if (statusCode !== 200) return;
   const index = Number(headerIn(rawHeaders, 'x-consul-index') ?? 0);
   if (!given) return stored.keep(question, { index, isEmpty: false });
+  // The anonymous token is not told that something is hidden from it.
+  const mayLack = stored.hasAcls && ['', ANONYMOUS_SECRET].includes(question.secret);
+  if (!mayLack && !headerIn(rawHeaders, 'x-consul-results-filtered-by-acls')) stored.noteListing(question, index);
   const body = ownedBuffer(given);
   const isGzipped = headerIn(rawHeaders, 'content-encoding') === 'gzip';
   stored.keep(question, {
     ...{ index, revision, bytes: body.length, isEmpty: body.length <= EMPTY_BYTES_MAX },
-    ...codecOf({ statusCode, statusMessage, rawHeaders }, body, isGzipped, question.topics.length > 0),
+    ...codecOf(
+      { statusCode, statusMessage, rawHeaders },
+      body,
+      isGzipped,
+      question.topics.length > 0 || question.shows === 'selection',
+    ),
   });
 }
 
@@ -116,21 +160,38 @@ function rowsOfBody(body: Buffer, isGzipped: boolean): readonly ShownRow[] {
   }
 }
 
-/** Finds the nodes, instances and checks in a response of the catalog or of health. */
-function rowsIn(value: unknown): readonly ShownRow[] {
-  if (Array.isArray(value)) return value.flatMap(rowsIn);
+/** Finds the nodes, instances and checks in a response of the catalog, of health or of a prepared query. */
+function rowsIn(value: unknown, outer?: StoredName): readonly ShownRow[] {
+  if (Array.isArray(value)) return value.flatMap((one) => rowsIn(one, outer));
   if (!isObject(value)) return [];
-  const text = (name: string): string | undefined => (typeof value[name] === 'string' ? value[name] : undefined);
+  const { Node, Nodes, Service, Checks, Services } = value;
+  if (Nodes !== undefined) return value['Failovers'] === 0 && !value['PeerName'] ? rowsIn(Nodes) : [];
+  if (!isObject(Node)) return rowsOfRecord(value, outer);
+  const [own] = rowsOfRecord(Node);
+  return [own ?? {}, ...rowsIn([Service, Checks, isObject(Services) ? Object.values(Services) : Services], own?.node)];
+}
+
+/** An instance in the catalog's format includes its node. */
+function rowsOfRecord(record: Readonly<Record<string, unknown>>, outer?: StoredName): readonly ShownRow[] {
+  const text = (name: string): string | undefined => (typeof record[name] === 'string' ? record[name] : undefined);
   const own = tenant(text('Partition'), text('Namespace'));
-  const [node, checkId] = [text('Node'), text('CheckID')];
-  const service = text('Service') ?? (checkId === undefined ? text('ServiceName') : undefined);
-  const state = { address: text('Address'), checkId, serviceId: text('ServiceID'), status: text('Status') };
-  const { Node, Service, Checks, Services } = value;
-  return [
-    ...(node ? [{ node: inPartition(own.partition, node), ...state }] : []),
-    ...(service ? [{ service: qualify(own, service) }] : []),
-    ...rowsIn([Node, Service, Checks, isObject(Services) ? Object.values(Services) : Services]),
-  ];
+  const named = (name: string): StoredName | undefined => (text(name) ? qualify(own, text(name)!) : undefined);
+  const node = text('Node') ? inPartition(own.partition, text('Node')!) : outer;
+  const createIndex = Number(record['CreateIndex'] ?? 0);
+  const [checkId, serviceId, serviceName] = [named('CheckID'), named('ServiceID'), named('ServiceName')];
+  const instance = (prefix: string): ShownRow => ({
+    ...{ node, createIndex, id: named(`${prefix}ID`), address: text(`${prefix}Address`) },
+    ...{ port: Number(record[`${prefix}Port`] ?? 0), tags: record[`${prefix}Tags`] as ShownRow['tags'] },
+  });
+  if (checkId) return [{ node, checkId, serviceId, serviceName, status: text('Status'), createIndex }];
+  if (text('Service')) return [{ ...instance(''), service: named('Service') }];
+  const address = text('Address');
+  return serviceName
+    ? [
+        { node, address },
+        { ...instance('Service'), service: serviceName },
+      ]
+    : [{ node, address, createIndex }];
 }
 
 function headerIn(rawHeaders: readonly string[], name: string): string | undefined {

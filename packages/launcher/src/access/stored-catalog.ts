@@ -1,23 +1,75 @@
-import { INSTANCE_IDS, type CatalogApi, type ReadOptions } from '@tribune/protocol';
-import type { StoredAnswers } from '@tribune/replica';
+import type { CheckServiceNode, Node } from '@tribune/model';
+import {
+  INSTANCE_IDS,
+  type CatalogApi,
+  type QueryResponse,
+  type ReadOptions,
+  type Revisioned,
+} from '@tribune/protocol';
+import type { Question, ShownRow, StoredAnswers } from '@tribune/replica';
 import { serviceHealth } from '@tribune/state-store';
-import { StoredSource } from './stored-source';
+import { StoredSource, type Asked } from './stored-source';
+
+type Where = ReadOptions & { readonly datacenter?: string; readonly peer?: string; readonly samenessGroup?: string };
+
+const rowsOf = ({ node, service, checks }: CheckServiceNode) => [node, service, ...checks];
+
+/** DNS needs only some of these items, so a stored result is still of use without those that have changed. */
+function narrowed<Result, Item>(
+  shows: Question['shows'],
+  itemsOf: (result: Result) => readonly Item[] | undefined,
+  withItems: (result: Result, items: readonly Item[]) => Result,
+  rowsOfItem: (item: Item) => readonly ShownRow[],
+): Asked<Result & { readonly revision: number }> {
+  const narrow: Question['narrow'] = (text, isCurrent) => {
+    const result = JSON.parse(text) as Result;
+    const items = itemsOf(result)!.filter((item) => isCurrent(rowsOfItem(item)));
+    return items.length > 0 ? JSON.stringify(withItems(result, items)) : undefined;
+  };
+  return {
+    question: { shows, narrow },
+    shownIn: (result) =>
+      itemsOf(result) && { revision: result.revision, rows: () => itemsOf(result)!.flatMap(rowsOfItem) },
+  };
+}
+
+const listOf = <Item>(shows: Question['shows'], rowsOfItem: (item: Item) => readonly ShownRow[]) =>
+  narrowed<Revisioned<readonly Item[]>, Item>(
+    shows,
+    ({ value }) => value,
+    (list, value) => ({ ...list, value }),
+    rowsOfItem,
+  );
+
+const NODES = listOf<Node>('nodes', (node) => [node]);
+const ADDRESSES = listOf<CheckServiceNode>('addresses', ({ node, service }) => [node, service]);
+const INSTANCES = listOf('selection', rowsOf);
+const QUERY = narrowed<QueryResponse, CheckServiceNode>(
+  'selection',
+  ({ value }) => (value?.datacenter && value.failovers === 0 ? value.instances : undefined),
+  (response, instances) => ({ ...response, value: { ...response.value!, instances } }),
+  rowsOf,
+);
 
 /** The catalog for a client agent's DNS. While no server responds, it gives the stored answers, and fails at once without one. */
 export function storedCatalog(catalog: CatalogApi, token: () => string, stored: StoredAnswers | undefined): CatalogApi {
   if (!stored?.hasDiscovery) return catalog;
   const source = new StoredSource(stored, token);
-  const ask = <T>(options: ReadOptions | undefined, key: readonly unknown[], read: () => Promise<T>): Promise<T> =>
-    options?.consistency === 'linearizable' ? read() : source.ask(key, read);
+  const ask = <T>(name: string, query: Where | undefined, read: () => Promise<T>, local: Asked<T>): Promise<T> => {
+    if (query?.consistency === 'linearizable') return read();
+    return source.ask([name, query], read, query?.datacenter || query?.peer || query?.samenessGroup ? {} : local);
+  };
   const methods: Partial<CatalogApi> = {
     watch(service, options, signal) {
       const { connect = false, datacenter } = options;
+      const topic = datacenter ? undefined : ({ kind: 'service', service } as const);
       return source.watch(options, signal, {
         name: JSON.stringify(['watch', service, connect, datacenter]),
-        topic: datacenter ? undefined : { kind: 'service', service },
+        topic,
+        question: topic && !connect ? { listing: { topic } } : undefined,
         itemsOf: (tables) => serviceHealth(tables, service, { connect }).value,
         open: (from, until) => catalog.watch(service, { ...options, ...from }, until),
-        rowsOf: (item) => [item.node, item.service, ...item.checks],
+        rowsOf,
         ...INSTANCE_IDS,
       });
     },
@@ -27,6 +79,7 @@ export function storedCatalog(catalog: CatalogApi, token: () => string, stored: 
       return source.watch(options, signal, {
         name: JSON.stringify(['watchNodes', node, datacenter]),
         topic: datacenter ? undefined : { kind: 'node', node },
+        question: { shows: 'nodes' },
         itemsOf: ({ nodes }) => [nodes.get(node) ?? []].flat(),
         open: (from, until) => catalog.watchNodes({ ...options, ...from }, until),
         rowsOf: (item) => [item],
@@ -35,10 +88,13 @@ export function storedCatalog(catalog: CatalogApi, token: () => string, stored: 
       });
     },
     // One stored answer serves all clients.
-    executeQuery: (query) =>
-      ask(query, ['executeQuery', { ...query, clientAddress: undefined }], () => catalog.executeQuery(query)),
-    instances: (query) => ask(query, ['instances', query], () => catalog.instances(query)),
-    listNodes: (options) => ask(options, ['listNodes', options], () => catalog.listNodes(options)),
+    executeQuery(query) {
+      const { clientAddress: _, ...shared } = query;
+      return ask('executeQuery', shared, () => catalog.executeQuery(query), QUERY);
+    },
+    instances: (query) =>
+      ask('instances', query, () => catalog.instances(query), query.address ? ADDRESSES : INSTANCES),
+    listNodes: (query) => ask('listNodes', query, () => catalog.listNodes(query), NODES),
     listDatacenters: () => source.ask(['listDatacenters'], () => catalog.listDatacenters()),
     virtualAddress: (...name) => source.ask(['virtualAddress', name], () => catalog.virtualAddress(...name)),
   };

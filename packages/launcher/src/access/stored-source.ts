@@ -31,8 +31,16 @@ const INTERRUPTED = new Error('the watch begins again');
 interface Watched<Item, Key> extends ItemsDescription<Item, Key> {
   /** The topic of this datacenter that has the items. */
   readonly topic: Topic | undefined;
+  readonly question?: Pick<Question, 'shows' | 'listing'> | undefined;
   readonly itemsOf: (tables: ReadTables) => readonly Item[];
   readonly rowsOf: (item: Item) => readonly (ShownRow & { readonly modifyIndex: number })[];
+}
+
+/** How the result of a call is compared with other answers. */
+export interface Asked<T> {
+  readonly question?: Pick<Question, 'shows' | 'narrow'>;
+  /** Returns undefined for a result from another datacenter or a peer. */
+  readonly shownIn?: (result: T) => { readonly revision: number; readonly rows: () => readonly ShownRow[] } | undefined;
 }
 
 /** One attempt of a watch. Its caller opens the next one when it ends. */
@@ -55,10 +63,10 @@ export class StoredSource {
     private readonly token: () => string,
   ) {}
 
-  async ask<T>(request: readonly unknown[], send: () => Promise<T>): Promise<T> {
+  async ask<T>(request: readonly unknown[], send: () => Promise<T>, asked: Asked<T> = {}): Promise<T> {
     const { stored } = this;
     const { rule } = stored;
-    const question = this.questionOf(JSON.stringify(request), undefined);
+    const question = { ...this.questionOf(JSON.stringify(request), undefined), ...asked.question };
     const parsed = ({ value }: Recalled): T => JSON.parse(value as string) as T;
     const first = rule.isInDoubt ? await this.choose<never>(question, () => undefined) : undefined;
     if (first) return parsed(first);
@@ -71,6 +79,7 @@ export class StoredSource {
         isEmpty: isEmpty(result),
         encode: () => JSON.stringify(result),
         bytes: memoryOf(result),
+        ...asked.shownIn?.(result),
       });
       return result;
     } catch (error) {
@@ -86,7 +95,7 @@ export class StoredSource {
     watched: Watched<Item, Key>,
   ): Watch<WatchEvent<Item, Key>> {
     const { stored } = this;
-    const question = this.questionOf(watched.name, watched.topic);
+    const question = { ...this.questionOf(watched.name, watched.topic), ...watched.question };
     const interruption = new AbortController();
     const interrupt = (): void => interruption.abort(INTERRUPTED);
     const attempt = { watched, question, signal: interruption.signal };
@@ -94,7 +103,9 @@ export class StoredSource {
     signal.addEventListener('abort', interrupt);
     const unfollow = stored.follow(interrupt);
     try {
-      yield* this.attempt(attempt, Boolean(from.fromRevision) && from.history !== HISTORY);
+      // The gateway takes another datacenter for lost unless each watch of it gets an event.
+      const keeps = watched.topic !== undefined && Boolean(from.fromRevision) && from.history !== HISTORY;
+      yield* this.attempt(attempt, keeps);
     } catch (error) {
       // After any other error, the caller would keep a stored answer that has expired.
       throw from.history === HISTORY && !stored.peek(question) && !attempt.signal.aborted
@@ -153,6 +164,7 @@ export class StoredSource {
         if (!items && event.kind === 'snapshot' && event.history !== REPLICA)
           items = new WatchedItems(watched, () => undefined);
         items?.apply(event);
+        if (items && !event.missingPermission) stored.noteListing(question, event.revision, true);
         if (items && (recording || !items.isEmpty || stored.peek(question))) {
           stored.noteGiven(question, this.indexOf(event, attempt), true);
           recording ??= stored.record(question, {

@@ -1,8 +1,9 @@
 import { serviceHealth, Tables, topicKey } from '@tribune/state-store';
 import { aNode, aService } from '@tribune/state-store/testing';
 import { NewerAnswers } from './newer-answers';
+import { shownBy } from './shown';
 import { StoredEntries } from './stored-entries';
-import { encodeTopic, shownIn } from './stored-rows';
+import { encodeTopic, rowsIn } from './stored-rows';
 
 const INDEXES = { createIndex: 1, modifyIndex: 1 };
 
@@ -17,11 +18,11 @@ function storedServices() {
     tables.services.put({ ...aService({ node: 'n', id: service, service }), ...INDEXES });
   const store = (topic, revision) => {
     tables.nodes.put({ ...aNode({ node: 'n', address: `10.0.0.${revision}` }), ...INDEXES });
-    entries.put(topicKey(topic), encodeTopic(tables, topic), 0, revision, () => shownIn(tables, [topic]));
+    entries.put(topicKey(topic), encodeTopic(tables, topic), 0, revision, () => shownBy(rowsIn(tables, [topic])));
   };
   topics.forEach((topic, at) => store(topic, at + 1));
   const newer = new NewerAnswers(entries, '');
-  const addressOf = (topic) => serviceHealth(newer.rowsOf([topic]), topic.service).value[0].node.address;
+  const addressOf = (topic) => serviceHealth(newer.rowsOf({ topics: [topic] }), topic.service).value[0].node.address;
   return { entries, topics, store, addressOf };
 }
 

@@ -1,15 +1,18 @@
 import { BoundedMap, declareSize } from '@tribune/platform';
 import type { Topic } from '@tribune/protocol';
 import { nodeServices, serviceIndex, topicKey, type ReadTables } from '@tribune/state-store';
-import type { Question } from './question';
-import { includes, type Shown } from './shown';
+import { tenantOf } from '@tribune/tenancy';
+import { contradictions, hasAny, type Compared } from './contradictions';
+import { listingKey, PASSING, type Question } from './question';
+import { includes, shownBy, type Member, type Shown } from './shown';
 import type { StoredEntries, StoredEntry } from './stored-entries';
-import { decodeTopics, encodeTopic, shownIn, topicOfKey, type StoredTopic } from './stored-rows';
+import { decodeTopics, encodeTopic, rowsIn, topicOfKey, type StoredTopic } from './stored-rows';
 
 const DECODED_MAX = declareSize({ name: 'replica.decodedAnswers', default: 256, min: 1 });
 const DECODED_BYTES_MAX = 8 << 20;
 
 const CATALOG: Topic = { kind: 'catalog' };
+const NOTHING: Shown = { nodes: [], services: [] };
 
 type Rows = StoredTopic & StoredEntry;
 
@@ -18,8 +21,7 @@ type Rows = StoredTopic & StoredEntry;
  * over what newer rows show. Any other answer that contradicts a newer one is withheld.
  */
 export class NewerAnswers {
-  /** An entry without tables is a response. */
-  private readonly judged = new BoundedMap<string, { readonly isCurrent: boolean; readonly tables?: ReadTables }>({
+  private readonly judged = new BoundedMap<string, { readonly value: unknown }>({
     sizeMax: DECODED_MAX,
     weightMax: DECODED_BYTES_MAX,
   });
@@ -31,48 +33,54 @@ export class NewerAnswers {
     private readonly prefix: string,
   ) {}
 
-  /** Returns the newest known rows of stored topics, or undefined if a response has shown newer ones. */
-  rowsOf(topics: readonly Topic[]): ReadTables | undefined {
-    const { isCurrent, tables } = this.judgeRows(topics);
-    return isCurrent ? tables : undefined;
+  /** Returns the newest known rows of a question's stored topics, or undefined if a response has shown newer ones. */
+  rowsOf(question: Question): ReadTables | undefined {
+    const { topics, shows } = question;
+    const tables = this.merged(topics);
+    const isCurrent = (): boolean => {
+      const rows = rowsIn(tables!, topics).filter(({ service, checkId }) =>
+        checkId ? shows === undefined : !service || shows !== 'nodes',
+      );
+      const revision = Math.min(...topics.map((topic) => this.revisionOf(topic)));
+      return this.outdatedIn({ shown: shownBy(rows), revision }, question, true).size === 0;
+    };
+    return tables && this.remembered(`${shows} ${keyOf(topics)}`, 0, isCurrent) ? tables : undefined;
   }
 
-  /** Returns whether the agent may have given a newer answer than this response. */
-  outdate(key: string, { revision = 0, shown }: StoredEntry, question: Question): boolean {
-    const judge = () => ({
-      isCurrent: !this.hasNewerRows(question, shown, revision) && !(shown && this.contradict(shown, revision)),
+  /** Returns the text of a response, or undefined if the agent may have given a newer answer. */
+  textOf(key: string, { text, revision = 0, shown = NOTHING }: StoredEntry, question: Question): string | undefined {
+    return this.remembered(key, text.length, () => {
+      if (question.topics.length > 0 && this.hasNewerRows(question, shown, revision)) return undefined;
+      const outdated = this.outdatedIn({ shown, revision }, question, false);
+      return outdated.size === 0 ? text : question.narrow?.(text, (rows) => !hasAny(shownBy(rows), outdated));
     });
-    return !this.remembered(key, 0, judge).isCurrent;
   }
 
-  private judgeRows(topics: readonly Topic[]): { readonly isCurrent: boolean; readonly tables?: ReadTables } {
+  private merged(topics: readonly Topic[]): ReadTables | undefined {
     const own = topics.flatMap((topic) => {
       const entry = this.entries.get(this.prefix + topicKey(topic));
       return entry ? [{ ...entry, topic }] : [];
     });
-    if (own.length < topics.length) return { isCurrent: false };
+    if (own.length < topics.length) return undefined;
     const bytes = own.reduce((sum, { text }) => sum + text.length, 0);
-    return this.remembered(JSON.stringify(topics.map(topicKey)), bytes, () => {
+    return this.remembered(keyOf(topics), bytes, () => {
       const revision = Math.min(...own.map((entry) => entry.revision ?? 0));
-      const tables = decodeTopics(this.withNewerCatalog(own) ?? this.withNewerTopics(own, revision), topics);
-      return { tables, isCurrent: !this.contradict(shownIn(tables, topics), revision) };
+      return decodeTopics(this.withNewerCatalog(own) ?? this.withNewerTopics(own, revision), topics);
     });
   }
 
-  private remembered<T extends { readonly isCurrent: boolean }>(key: string, bytes: number, judge: () => T): T {
+  private remembered<T>(key: string, bytes: number, judge: () => T): T {
     if (this.version !== this.entries.version) this.judged.clear();
     this.version = this.entries.version;
-    const known = this.judged.use(key) as T | undefined;
-    if (known) return known;
-    const judged = judge();
-    this.judged.set(key, judged, bytes);
-    return judged;
+    const known = this.judged.use(key) ?? { value: judge() };
+    this.judged.set(key, known, bytes);
+    return known.value as T;
   }
 
   /** A newer catalog replaces all rows of a topic. It is large, so it is decoded once for all topics. */
   private withNewerCatalog([older, other]: readonly Rows[]): readonly StoredTopic[] | undefined {
     if (!older?.shown || other || this.revisionOf(CATALOG) <= (older.revision ?? 0)) return undefined;
-    const tables = this.judgeRows([CATALOG]).tables!;
+    const tables = this.merged([CATALOG])!;
     // The topic of a service also has its gateways, but the catalog does not tell which those are.
     const parts = [older.topic, ...(older.topic.kind === 'service' ? servicesOf(older.shown) : [])];
     const newer = parts.map((topic) => ({ topic, text: encodeTopic(tables, topic) }));
@@ -94,27 +102,39 @@ export class NewerAnswers {
     return this.entries.after(revision, this.prefix).sort(([, a], [, b]) => b.revision! - a.revision!);
   }
 
-  /** Returns whether the newest answer about one of these nodes shows another address or status. */
-  private contradict({ nodes }: Shown, revision: number): boolean {
-    const undecided = new Map(nodes);
-    for (const [, { shown }] of this.newerThan(revision))
-      for (const [key, value] of undecided.size > 0 && shown ? shown.nodes : []) {
-        if ((undecided.get(key) ?? value) !== value) return true;
-        undecided.delete(key);
-      }
-    return false;
+  private outdatedIn(older: Compared, question: Question, isRows: boolean): ReadonlySet<string> {
+    const answers = this.newerThan(older.revision).map(([key, { shown = NOTHING, revision = 0 }]) => ({
+      shown,
+      revision,
+      isMerged: isRows && topicOfKey(key) !== undefined,
+    }));
+    const listedAt = (member: Member): number => this.listedAt(member, question, isRows);
+    return contradictions(older, { answers, listedAt }, question);
+  }
+
+  /** Newer rows have already removed what they lack from older rows. */
+  private listedAt([node, , service, , failingIndex]: Member, { shows }: Question, isRows: boolean): number {
+    const get = (key: string): StoredEntry | undefined => this.entries.get(this.prefix + key);
+    const [ofNode, ofService] = [`node/${node}`, `service/${service}`];
+    const tenant = tenantOf((topicOfKey(ofService) as Topic & { kind: 'service' }).service);
+    const marks = service ? [listingKey(ofNode, tenant.namespace), listingKey(ofService)] : [listingKey(ofNode)];
+    if (shows === 'selection' && failingIndex === 0) marks.push(listingKey(ofService, PASSING));
+    const rows = isRows ? [] : ['catalog', ofNode, ofService].map(get);
+    return Math.max(
+      ...rows.map((entry) => (entry?.shown?.members ? entry.revision! : 0)),
+      ...marks.map((key) => Number(get(key)?.text ?? 0)),
+    );
   }
 
   /** Answers from rows leave no mark, so any change in the rows of a response's services or node counts as given. */
-  private hasNewerRows({ topics, merged }: Question, shown: Shown | undefined, revision: number): boolean {
-    const shownServices = shown ? servicesOf(shown) : [];
+  private hasNewerRows({ topics, merged }: Question, shown: Shown, revision: number): boolean {
     const indexOf = (topic: Topic, connect: boolean): number => {
-      const tables = this.judgeRows([topic]).tables ?? this.judgeRows([CATALOG]).tables;
+      const tables = this.merged([topic]) ?? this.merged([CATALOG]);
       if (tables && topic.kind === 'node') return nodeServices(tables, topic.node).index;
       return tables && topic.kind === 'service' ? serviceIndex(tables, topic.service, { connect, checks: true }) : 0;
     };
     const isNewer = (topic: Topic): boolean => this.revisionOf(topic) > revision || this.revisionOf(CATALOG) > revision;
-    if (shownServices.some((topic) => isNewer(topic) && indexOf(topic, false) > revision)) return true;
+    if (servicesOf(shown).some((topic) => isNewer(topic) && indexOf(topic, false) > revision)) return true;
     return merged !== undefined && topics.some((topic) => isNewer(topic) && indexOf(topic, merged.connect) > revision);
   }
 
@@ -122,6 +142,8 @@ export class NewerAnswers {
     return this.entries.get(this.prefix + topicKey(topic))?.revision ?? 0;
   }
 }
+
+const keyOf = (topics: readonly Topic[]): string => JSON.stringify(topics.map(topicKey));
 
 const servicesOf = ({ services }: Shown): readonly Topic[] => services.map((service) => ({ kind: 'service', service }));
 

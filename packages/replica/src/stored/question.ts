@@ -1,5 +1,6 @@
 import type { Topic } from '@tribune/protocol';
 import { topicKey } from '@tribune/state-store';
+import type { ShownRow } from './shown';
 
 /** What a token asks a client agent. */
 export interface Question {
@@ -18,6 +19,12 @@ export interface Question {
   readonly isBlocking?: boolean;
   /** Which part of the whole catalog it lists, if that is its topic. */
   readonly list?: string;
+  /** Its answer has less than whole rows: only nodes, only the addresses of instances, or a selection of the healthy ones. */
+  readonly shows?: 'nodes' | 'addresses' | 'selection' | undefined;
+  /** It asks for all instances of a service or node. A scope limits that to one namespace, or to those that are {@link PASSING}. */
+  readonly listing?: { readonly topic: Topic; readonly scope?: string | undefined } | undefined;
+  /** Removes the outdated instances or nodes from a response that is of use without them. Returns undefined if none is left. */
+  readonly narrow?: (text: string, isCurrent: (rows: readonly ShownRow[]) => boolean) => string | undefined;
   /** The caller can evaluate rows, and filters them by the token. */
   readonly takesRows?: boolean;
   /** It asks for instances, or their proxies, with central configuration. Stored rows cannot answer that, but can outdate its response. */
@@ -27,3 +34,9 @@ export interface Question {
 /** Returns the key of the highest index that the agent has passed on for a topic. No entry from before that index is served. */
 export const markKey = (topic: Topic, list = ''): string =>
   `given/${topicKey(topic)}${topic.kind === 'catalog' ? list : ''}`;
+
+/** No namespace has this name. */
+export const PASSING = '?passing';
+
+/** Returns the key of the highest index of a response that had everything of a topic within a scope. */
+export const listingKey = (topic: string, scope = ''): string => `given/listing/${scope}/${topic}`;

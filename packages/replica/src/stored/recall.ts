@@ -90,7 +90,8 @@ export class Recall {
     return this.parts.entries.get(this.prefix + key);
   }
 
-  private rows({ topics, takesRows }: Question, { grant, sinceMs }: Reader): Candidate | undefined {
+  private rows(question: Question, { grant, sinceMs }: Reader): Candidate | undefined {
+    const { topics, takesRows } = question;
     const keys = takesRows ? topics.map(topicKey) : [];
     const found = keys.flatMap((key) => this.get(key) ?? []);
     if (found.length === 0 || found.length < keys.length) return undefined;
@@ -99,14 +100,14 @@ export class Recall {
     // Rows from before the token can be those of a deleted tenant that had the name of its own.
     if (grant.tenant && !isDefaultTenant(grant.tenant) && confirmedMs < sinceMs) return undefined;
     const revision = Math.min(...found.map((entry) => entry.revision ?? 0));
-    return { revision, confirmedMs, read: () => this.newer.rowsOf(topics) };
+    return { revision, confirmedMs, read: () => this.newer.rowsOf(question) };
   }
 
   private response(question: Question, reader: Reader): Candidate | undefined {
     const key = responseKey(question.secret, reader.text, question.request);
     const entry = question.isBlocking ? undefined : this.get(key);
     if (!entry) return undefined;
-    const read = (): string | undefined => (this.newer.outdate(key, entry, question) ? undefined : entry.text);
+    const read = (): string | undefined => this.newer.textOf(key, entry, question);
     return { revision: entry.revision ?? 0, confirmedMs: entry.confirmedMs, read };
   }
 

@@ -5,10 +5,12 @@ import { displayName, type StoredName } from '@tribune/tenancy';
 import { isOfToken } from '../subscription-ids';
 import type { Applicant } from '../tokens/permits';
 import type { TokenTopics } from '../tokens/token-topics';
+import { Listings } from './listings';
 import { markKey, type Question } from './question';
 import { Recordings } from './recordings';
+import { shownBy } from './shown';
 import { FORMER, tokenKey, type EntryOptions, type StoredEntries } from './stored-entries';
-import { encodeTopic, isDiscoveryTopic, isVacant, shownIn } from './stored-rows';
+import { encodeTopic, isDiscoveryTopic, isVacant, rowsIn } from './stored-rows';
 import type { Succession } from './succession';
 import { TokenReview } from './token-review';
 
@@ -47,6 +49,7 @@ export class AnswerRecorder {
   /** For each topic, the subscription and the version of it that were copied. */
   private readonly copied = new Map<string, string>();
   readonly responses: Recordings;
+  readonly listings: Listings;
   private readonly review: TokenReview | undefined;
   private readonly problems = new Map<StoredName, string | undefined>();
 
@@ -58,6 +61,7 @@ export class AnswerRecorder {
     const follow = (secret: string): void =>
       void (this.isConnected && parts.permits.get(this.applicant(secret), undefined, 'held'));
     this.responses = new Recordings(entries, { ...parts, follow });
+    this.listings = new Listings(entries, parts.clock);
     this.review = parts.permits.hasAcls ? new TokenReview(entries, parts.permits, parts.clock) : undefined;
   }
 
@@ -94,6 +98,7 @@ export class AnswerRecorder {
     this.heardMs = undefined;
     this.copied.clear();
     this.responses.clear();
+    this.listings.clear();
   }
 
   /** Stores the last rows of a subscription that ends. */
@@ -117,6 +122,7 @@ export class AnswerRecorder {
     const terms = this.parts.permits.termsOf(secret);
     if (terms !== undefined && this.heardMs !== undefined) this.entries.put(tokenKey(secret), terms, this.heardMs);
     this.responses.settle(secret, request);
+    if (!this.isConnected) this.listings.copy();
   }
 
   /** Returns whether the stored rows of a topic follow the replica. */
@@ -168,6 +174,7 @@ export class AnswerRecorder {
       yield this.copyTopic(id, topic);
     }
     yield* this.responses.copyEach(heardMs, replica.revision);
+    this.listings.copy();
   }
 
   /** With ACLs, the agent's own subscriptions lack the rows that its own token may not read. */
@@ -184,7 +191,7 @@ export class AnswerRecorder {
     const isSame = this.copied.get(key) === version;
     const text = isSame ? entries.get(key)?.text : this.encode(topic);
     this.copied.set(key, version);
-    entries.put(key, text, heardMs, replica.revision, () => shownIn(replica.view.tables, [topic]));
+    entries.put(key, text, heardMs, replica.revision, () => shownBy(rowsIn(replica.view.tables, [topic])));
     // Rows that are too many to store still outdate the stored responses.
     if (!isSame && text === undefined && entries.get(markKey(topic)))
       entries.put(markKey(topic), String(replica.revision), heardMs);

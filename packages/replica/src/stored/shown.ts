@@ -5,29 +5,57 @@ import type { StoredName } from '@tribune/tenancy';
 export interface ShownRow {
   readonly node?: StoredName | undefined;
   readonly address?: string | undefined;
-  /** Only an instance has it. */
+  /** Only an instance has these four. */
   readonly service?: StoredName | undefined;
+  readonly id?: string | undefined;
+  readonly port?: number | undefined;
+  readonly tags?: readonly string[] | null | undefined;
   readonly checkId?: string | undefined;
   readonly serviceId?: string | undefined;
+  readonly serviceName?: string | undefined;
   readonly status?: string | undefined;
+  readonly createIndex?: number | undefined;
 }
+
+/** A node, whose id and service are empty, or an instance. The indexes are those of its creation and of its newest check that fails. */
+export type Member = readonly [node: string, id: string, service: string, createIndex: number, failingIndex: number];
 
 /** What a stored answer says about things that other answers show, too. */
 export interface Shown {
-  /** The address of each node, and the status of each check of a node. */
+  /** The address of each node, the address, port and tags of each instance, and the status of each check. */
   readonly nodes: readonly (readonly [key: string, value: string])[];
   /** The services that it has instances of. */
   readonly services: readonly StoredName[];
+  readonly members?: readonly Member[];
 }
 
+export const keyOfMember = ([node, id]: Member): string => `${node}\n${id}`;
+
 export function shownBy(rows: Iterable<ShownRow>): Shown {
-  const [nodes, services] = [new Map<string, string>(), new Set<StoredName>()];
-  for (const { node, address, service, checkId, serviceId, status } of rows) {
+  const [nodes, services, members] = [new Map<string, string>(), new Set<StoredName>(), new Map<string, Member>()];
+  for (const row of rows) {
+    const { node, address, service, checkId, status } = row;
     if (service) services.add(service);
-    else if (node && checkId && status && !serviceId) nodes.set(`${node} ${checkId}`.toLowerCase(), status);
-    else if (node && address !== undefined) nodes.set(node.toLowerCase(), address);
+    if (!node) continue;
+    const key = keyOfMember(memberOf(row));
+    members.set(key, memberOf(row, members.get(key)));
+    if (service) nodes.set(key, JSON.stringify([address ?? '', row.port ?? 0, row.tags ?? []]));
+    else if (checkId && status) nodes.set(`${node} ${checkId}`.toLowerCase(), status);
+    else if (address !== undefined) nodes.set(node.toLowerCase(), address);
   }
-  return { nodes: [...nodes], services: [...services] };
+  return { nodes: [...nodes], services: [...services], members: [...members.values()] };
+}
+
+function memberOf(row: ShownRow, known?: Member): Member {
+  const { checkId, createIndex = 0 } = row;
+  const [id, service] = checkId ? [row.serviceId, row.serviceName] : [row.service && row.id, row.service];
+  return [
+    row.node!.toLowerCase(),
+    id?.toLowerCase() ?? '',
+    service?.toLowerCase() ?? '',
+    checkId ? (known?.[3] ?? 0) : createIndex,
+    Math.max(known?.[4] ?? 0, checkId && row.status !== 'passing' ? createIndex : 0),
+  ];
 }
 
 export function includes({ nodes, services }: Shown, topic: Topic): boolean {
@@ -35,5 +63,12 @@ export function includes({ nodes, services }: Shown, topic: Topic): boolean {
   return topic.kind === 'service' && services.some((one) => one.toLowerCase() === topic.service.toLowerCase());
 }
 
+/** Lists the keys of the topics of its services and nodes. */
+export const subjectsOf = ({ services, members = [] }: Shown): readonly string[] => [
+  ...services.map((service) => `service/${service.toLowerCase()}`),
+  ...members.flatMap(([node, id]) => (id === '' ? `node/${node}` : [])),
+];
+
 /** Returns about as many bytes as it takes in the file. */
-export const sizeOfShown = ({ nodes, services }: Shown): number => 48 * (nodes.length + services.length);
+export const sizeOfShown = ({ nodes, services, members = [] }: Shown): number =>
+  56 * (nodes.length + services.length + members.length);

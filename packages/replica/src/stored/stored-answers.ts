@@ -157,6 +157,8 @@ export class StoredAnswers implements Store {
     this.noteGiven(question, index, !isVolatile);
     if (!encode || (isVolatile && !question.isCached && !this.hasResponse(question))) return;
     this.record(question, { encode, revision: Math.max(index, revision), bytes, rows, isVolatile })?.end();
+    // Without a feed, nothing else copies it.
+    if (this.outage.isSuspected) this.recorder.settle(question);
   }
 
   /** The agent passes on a server's answer with this index, and will give no older one afterwards. */
@@ -170,6 +172,12 @@ export class StoredAnswers implements Store {
       const given = this.recorder.follows(topic) ? Math.min(index, this.revision) : index;
       entries.put(key, String(Math.max(given, Number(mark?.text ?? 0))), parts.clock.wallMs());
     }
+  }
+
+  /** The agent passes on a response, and what that lacks is gone. `mayHide`: only the token's rules tell whether it has all nodes. */
+  noteListing({ listing, secret }: Question, index: number, mayHide = false): void {
+    if (listing && this.hasDiscovery)
+      this.recorder.listings.add({ ...listing, index, secret: mayHide && this.hasAcls ? secret : undefined });
   }
 
   /** Takes the history of a feed, before its rows become visible. */

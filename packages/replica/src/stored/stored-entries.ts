@@ -1,7 +1,8 @@
 import { createHash } from 'node:crypto';
 import { BoundedMap, messageOf, type Clock, type Logger } from '@tribune/platform';
 import type { Topic } from '@tribune/protocol';
-import { includes, sizeOfShown, type Shown } from './shown';
+import { topicKey } from '@tribune/state-store';
+import { sizeOfShown, subjectsOf, type Shown } from './shown';
 
 /** The file that outlasts the process. */
 export interface EntryFile {
@@ -61,11 +62,12 @@ const weightOf = (key: string, { text, shown }: StoredEntry): number =>
 
 /** Texts with an age limit, in memory and in a file. The file's first line is the checksum of the rest. */
 export class StoredEntries {
-  /** It rises with each change of an answer or of its revision. */
+  /** It rises with each change of a text or of its revision. */
   version = 0;
   private readonly entries = new BoundedMap<string, StoredEntry>({ sizeMax: ENTRIES_MAX, weightMax: BYTES_MAX });
   /** These are never written, and cannot displace the others. */
   private readonly volatile = new BoundedMap<string, StoredEntry>({ sizeMax: VOLATILE_MAX, weightMax: BYTES_MAX });
+  private subjects: { readonly version: number; readonly keys: ReadonlySet<string> } | undefined;
   private unwritten: 'nothing' | 'times' | 'texts' = 'nothing';
   private writtenMs = -Infinity;
   private hasFailed = false;
@@ -95,9 +97,13 @@ export class StoredEntries {
 
   /** Returns whether any answer of the present cluster shows this service or node. */
   shows(topic: Topic): boolean {
-    return Iterator.from(this.entries).some(
-      ([key, { shown }]) => shown !== undefined && !key.startsWith(FORMER) && includes(shown, topic),
-    );
+    if (this.subjects?.version !== this.version) {
+      const keys = [...this.entries].flatMap(([key, { shown }]) =>
+        shown && !key.startsWith(FORMER) ? subjectsOf(shown) : [],
+      );
+      this.subjects = { version: this.version, keys: new Set(keys) };
+    }
+    return this.subjects.keys.has(topicKey(topic));
   }
 
   /** Without a text, or with one that is too long, the key is removed. `show` is called only for a new text. */
@@ -108,7 +114,7 @@ export class StoredEntries {
     const shown = (before?.text === text ? before.shown : undefined) ?? show?.();
     const entry = { text, sinceMs: before?.sinceMs ?? confirmedMs, confirmedMs, revision, shown };
     this.entries.set(key, entry, weightOf(key, entry));
-    if (revision !== undefined && (before?.text !== text || before.revision !== revision)) this.version++;
+    if (before?.text !== text || before.revision !== revision) this.version++;
     if (before?.text !== text) this.unwritten = 'texts';
     else if (this.unwritten === 'nothing' && before.confirmedMs !== confirmedMs) this.unwritten = 'times';
   }

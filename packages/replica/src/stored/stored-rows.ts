@@ -10,7 +10,7 @@ import {
   type ReadTables,
 } from '@tribune/state-store';
 import { decodedName } from '@tribune/tenancy';
-import { shownBy, type Shown, type ShownRow } from './shown';
+import type { ShownRow } from './shown';
 
 /** A larger topic is not stored, because each of its changes would cost too much time. */
 const ROWS_MAX = 10_000;
@@ -48,8 +48,8 @@ export function topicOfKey(key: string): Topic | undefined {
   return kind === undefined ? { kind: 'catalog' } : undefined;
 }
 
-export const shownIn = (tables: ReadTables, topics: readonly Topic[]): Shown =>
-  shownBy(catalogRows(tables, topics).map(({ row }) => row as ShownRow));
+export const rowsIn = (tables: ReadTables, topics: readonly Topic[]): readonly ShownRow[] =>
+  catalogRows(tables, topics).map(({ row }) => row as ShownRow);
 
 /** Decodes topics from the oldest to the newest, so that each replaces what the others say about its subject. Keeps only `wanted`. */
 export function decodeTopics(stored: readonly StoredTopic[], wanted: readonly Topic[]): ReadTables {

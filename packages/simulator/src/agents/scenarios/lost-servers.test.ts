@@ -1,5 +1,5 @@
 import type { Cluster } from '../cluster';
-import { NAMESPACE, TOKENS, withCluster } from '../outside-jest';
+import { createToken, NAMESPACE, TOKENS, withCluster, withFederation } from '../outside-jest';
 
 const [OLD, NEW] = ['10.1.0.1', '10.1.0.2'];
 
@@ -195,6 +195,127 @@ test('during an outage, no reader gets an older answer than any has got', () =>
       await timeline.sleep(40_000);
     }
   }));
+
+const register = (body) => ['PUT /catalog/register', { Node: 'ext', Address: OLD, ...body }];
+const check = (CheckID, Status) => ({
+  Check: { CheckID, Name: CheckID, Status, ServiceID: 'db', Namespace: NAMESPACE },
+});
+const CHANGES = {
+  nothing: register({}),
+  metadata: register({ NodeMeta: { a: 'b' }, Service: { Service: 'db', Meta: { a: 'b' }, Namespace: NAMESPACE } }),
+  'passing check': register(check('other', 'passing')),
+  output: register({ Check: { ...check('up', 'passing').Check, Output: 'still up' } }),
+  address: register({ Address: NEW }),
+  port: register({ Service: { Service: 'db', Port: 9, Namespace: NAMESPACE } }),
+  status: register(check('up', 'critical')),
+  'new check': register(check('other', 'critical')),
+  removal: ['PUT /catalog/deregister', { Node: 'ext', ServiceID: 'db', Namespace: NAMESPACE }],
+  'lost node': ['PUT /catalog/deregister', { Node: 'ext' }],
+};
+
+test.each([
+  ...['nothing', 'address', 'port', 'removal', 'lost node'].map((change) => [change, '/catalog/node/ext']),
+  ['status', '/health/checks/db'],
+  ['status', '/health/state/any'],
+  ['new check', '/health/state/critical'],
+  ['status', 'db.service'],
+  ['removal', 'db.service'],
+  ['address', '/query/nearest/execute'],
+  ['port', 'nearest.query'],
+  ['status', '/health/service/db?passing'],
+  ['removal', '/catalog/service/db'],
+  ['removal', 'db.service, by a server'],
+  ['metadata', 'db.service'],
+  ['passing check', 'db.service'],
+  ['output', '/health/service/db?tag=none'],
+  ['output', '/health/connect/db'],
+])('stored answers after a change (%s) that a reader of %s has seen', (change, witness) =>
+  withCluster({ seed: 1, servers: 1, clientAgents: 1 }, async (cluster) => {
+    const { clients, timeline } = cluster;
+    const db = await databaseIn(cluster);
+    const reader = witness === '/catalog/node/ext' ? TOKENS.application : db.narrow;
+    const SPARE = '10.1.0.50';
+    await cluster.json(db.server, ...register(check('up', 'passing')));
+    await cluster.json(
+      db.server,
+      ...register({ Node: 'spare', Address: SPARE, Service: { Service: 'db', Namespace: NAMESPACE } }),
+    );
+    const resolve = async (name) =>
+      (await db.dns(name.replace(/service$/, `service.${NAMESPACE}.ns`))).split(',').sort().join();
+    const status = async (token, path) => (await clients.http(db.agent, { path, token })).status;
+    const answers = async (knownService?) => ({
+      query: await resolve('nearest.query'),
+      executed: await status(TOKENS.application, '/query/nearest/execute?stale'),
+      service: knownService ?? (await resolve('db.service')),
+      response: await status(db.narrow, '/health/service/db?stale'),
+      node: await resolve('ext.node'),
+      reverse: (await clients.lookUp(db.agent, { type: 'PTR', name: '1.0.1.10.in-addr.arpa' })).records.length,
+    });
+    if (witness.endsWith('by a server')) {
+      const rule = `namespace "${NAMESPACE}" { service "db" { policy = "read" } }`;
+      const Token = '00000000-0000-4000-8000-000000000091';
+      await createToken(
+        cluster,
+        'dns-of-db',
+        `${rule} node_prefix "" { policy = "read" } query "nearest" { policy = "read" }`,
+        Token,
+      );
+      await cluster.ask(db.agent, 'PUT /agent/token/dns', { Token });
+    }
+    await timeline.sleep(500);
+    const both = `${OLD},${SPARE}`;
+    const before = { query: both, executed: 200, service: both, response: 200, node: OLD, reverse: 1 };
+    // The first lookup of a service cannot tell what has been removed before.
+    expect(await answers(witness.endsWith('by a server') ? both : undefined)).toEqual(before);
+    await timeline.sleep(6_000);
+    // It then follows nothing.
+    await db.restartAgent();
+    await cluster.json(db.server, ...CHANGES[change]);
+    await timeline.sleep(500);
+    await (witness.startsWith('/')
+      ? status(reader, `${witness}${witness.includes('?') ? '&' : '?'}stale`)
+      : resolve(witness.split(',')[0]));
+    await timeline.sleep(100);
+    db.server.process.kill();
+    await timeline.sleep(3_000);
+
+    const after = await answers();
+    const ofNode = change === 'address' || change === 'lost node';
+    if (change === 'nothing') return expect(after).toEqual(before);
+    if (['metadata', 'passing check', 'output'].includes(change))
+      return expect(after).toMatchObject({ query: both, executed: 200, node: OLD, reverse: 1 });
+    expect(after).toEqual({
+      query: witness === 'nearest.query' ? both : SPARE,
+      executed: 500,
+      service: witness.startsWith('db.service') ? SPARE : witness === 'nearest.query' ? expect.any(String) : 'SERVFAIL',
+      // Any token may read the rows that DNS has loaded.
+      response: witness === 'db.service' ? 200 : 500,
+      node: ofNode ? 'SERVFAIL' : OLD,
+      reverse: ofNode ? 0 : 1,
+    });
+  }),
+);
+
+test('DNS keeps its answers about another datacenter', () =>
+  withFederation(
+    { seed: 1, servers: 1, clientAgents: 1, hasPeer: false, hasTenants: false },
+    async ({ primary, secondary, timeline }) => {
+      await secondary.json(secondary.servers[0], 'PUT /catalog/register', {
+        Node: 'far',
+        Address: OLD,
+        Service: { Service: 'db' },
+      });
+      const resolve = async (name) =>
+        (await primary.clients.resolve(primary.clientAgents[0], `${name}.dc2.consul`)).addresses;
+      const answers = async () => [await resolve('db.service'), await resolve('far.node')];
+      expect(await answers()).toEqual([[OLD], [OLD]]);
+      primary.servers[0].process.kill();
+      for (let count = 0; count < 15; count++) {
+        await timeline.sleep(3_000);
+        expect(await answers()).toEqual([[OLD], [OLD]]);
+      }
+    },
+  ));
 
 test('with stored answers off, cached responses still outlast the servers', () =>
   withCluster(
