@@ -97,7 +97,13 @@ async function backUp(world: World, cluster: Cluster): Promise<Buffer> {
 }
 
 const restore: Incident = (world, cluster) =>
-  disturbServers(world, BOUNDS.resync, async () => cluster.insist(restoreOf(await backUp(world, cluster))));
+  disturbServers(world, BOUNDS.resync, async () => {
+    const request = restoreOf(await backUp(world, cluster));
+    if (!cluster.rollout.hasPrevious) return cluster.insist(request);
+    // While the cluster level is held for a rollback, only a leader of the previous release restores into a running cluster.
+    const { status, text } = await cluster.clients.http(world.anyAgent(), request);
+    return status === 200 || text.includes('remove max_cluster_level') ? undefined : cluster.insist(request);
+  });
 
 /** All servers are lost. Empty ones start one by one, elect a leader, and get the backup. */
 const rebuild: Incident = (world, cluster) =>
