@@ -1,23 +1,23 @@
 /** These functions convert between HTTP and the stored answers of a client agent. The pipeline decides when one is given. */
-import { gunzipSync } from 'node:zlib';
 import { ANONYMOUS_SECRET } from '@tribune/acl';
 import { REVIEWED_BYTES_MAX, type KeptAnswer } from '@tribune/pipeline/forwarding';
-import { encodeJson, isObject, parseGoDuration } from '@tribune/http-api';
+import { encodeJson, parseGoDuration, type JsonLayout } from '@tribune/http-api';
 import { keyOf, type Stored } from '@tribune/pipeline';
 import { ownedBuffer } from '@tribune/platform';
 import {
   isDiscoveryTopic,
-  PASSING,
+  type ChangesOf,
   type Question,
   type ServerResult,
   type ShownRow,
   type StoredAnswers,
 } from '@tribune/replica';
-import { inPartition, qualify, tenant, type StoredName } from '@tribune/tenancy';
+import { inPartition } from '@tribune/tenancy';
 import { acceptedAgeS } from './cache-control';
 import type { Call } from './call';
 import { acceptsGzip } from './gzip';
 import { encodedLength, type Reply } from './reply';
+import { revisedResult, rowsOfBody } from './stored-body';
 
 const NOT_IN_KEY: ReadonlySet<string> = new Set(['index', 'wait', 'token', 'stale', 'max_stale', 'cached']);
 /** With any other parameter, a response can lack instances that exist. */
@@ -29,12 +29,9 @@ const HIDE_NOTHING: ReadonlySet<string> = new Set([
   'ns',
   'partition',
   'near',
-  'passing',
 ]);
 /** A body of this length is `null`, or an empty list or map. */
 const EMPTY_BYTES_MAX = 'null\n'.length;
-/** A larger response is not compared with other answers. */
-const COMPARED_BYTES_MAX = 4 << 20;
 
 /** Executing a prepared query counts. */
 const isDiscovery = ({ isRead, reach, route, tail }: Call): boolean =>
@@ -49,17 +46,23 @@ function listingOf(call: Call): Question['listing'] {
   if (isOfNode)
     return {
       topic: { kind: 'node', node: inPartition(call.tenant.partition, call.tail) },
-      scope: call.tenant.namespace,
+      namespace: call.tenant.namespace,
     };
   const topic = topics.find(({ kind }) => kind === 'service');
-  return topic && { topic, scope: query.has('passing') ? PASSING : undefined };
+  return topic && { topic };
 }
 
 function showsOf(call: Call): Question['shows'] {
   if (call.route === '/v1/catalog/nodes') return 'nodes';
-  if (call.route === '/v1/query/') return isDiscovery(call) && call.isOfThisDatacenter ? 'selection' : undefined;
   return call.route.startsWith('/v1/catalog/') ? 'addresses' : undefined;
 }
+
+const executionOf = ({ tail, query, layout }: Call): Pick<Question, 'shows' | 'query' | 'revise'> => ({
+  shows: 'selection',
+  query:
+    Number(query.get('limit')) || query.has('connect') ? undefined : tail.slice(0, -'/execute'.length).toLowerCase(),
+  revise: (text, changesOf) => revisedResponse(text, layout, changesOf),
+});
 
 /** Returns undefined for a request that the stored answers do not concern. */
 export function questionOf(call: Call): Question | undefined {
@@ -84,6 +87,7 @@ export function questionOf(call: Call): Question | undefined {
     list: call.path,
     shows: showsOf(call),
     listing: listingOf(call),
+    ...(call.route === '/v1/query/' && isDiscovery(call) && call.isOfThisDatacenter && executionOf(call)),
     merged: query.has('merge-central-config') ? { connect: call.route.endsWith('/connect/') } : undefined,
   };
 }
@@ -115,11 +119,13 @@ export function keepResponse(
   if (!given) return stored.keep(question, { index, isEmpty: false });
   // The anonymous token is not told that something is hidden from it.
   const mayLack = stored.hasAcls && ['', ANONYMOUS_SECRET].includes(question.secret);
-  if (!mayLack && !headerIn(rawHeaders, 'x-consul-results-filtered-by-acls')) stored.noteListing(question, index);
+  const isWhole = !mayLack && !headerIn(rawHeaders, 'x-consul-results-filtered-by-acls');
+  if (isWhole) stored.noteListing(question, index);
   const body = ownedBuffer(given);
   const isGzipped = headerIn(rawHeaders, 'content-encoding') === 'gzip';
   stored.keep(question, {
     ...{ index, revision, bytes: body.length, isEmpty: body.length <= EMPTY_BYTES_MAX },
+    query: isWhole ? question.query : undefined,
     ...codecOf(
       { statusCode, statusMessage, rawHeaders },
       body,
@@ -150,49 +156,18 @@ const codecOf = (head: KeptAnswer['head'], body: Buffer, isGzipped: boolean, isO
   rows: isOfCatalog ? (): readonly ShownRow[] => rowsOfBody(body, isGzipped) : undefined,
 });
 
-function rowsOfBody(body: Buffer, isGzipped: boolean): readonly ShownRow[] {
-  try {
-    return rowsIn(
-      JSON.parse((isGzipped ? gunzipSync(body, { maxOutputLength: COMPARED_BYTES_MAX }) : body).toString()),
-    );
-  } catch {
-    return [];
-  }
+function revisedResponse(text: string, layout: JsonLayout, changesOf: ChangesOf): string {
+  const [head, encoded] = JSON.parse(text) as [KeptAnswer['head'], string];
+  const isGzipped = headerIn(head.rawHeaders, 'content-encoding') === 'gzip';
+  const body = revisedResult(Buffer.from(encoded, 'base64'), isGzipped, layout, changesOf);
+  const rawHeaders = [...without(head.rawHeaders, OF_BODY), 'Content-Length', String(body.length)];
+  return codecOf({ ...head, rawHeaders }, body, false, false).encode();
 }
 
-/** Finds the nodes, instances and checks in a response of the catalog, of health or of a prepared query. */
-function rowsIn(value: unknown, outer?: StoredName): readonly ShownRow[] {
-  if (Array.isArray(value)) return value.flatMap((one) => rowsIn(one, outer));
-  if (!isObject(value)) return [];
-  const { Node, Nodes, Service, Checks, Services } = value;
-  if (Nodes !== undefined) return value['Failovers'] === 0 && !value['PeerName'] ? rowsIn(Nodes) : [];
-  if (!isObject(Node)) return rowsOfRecord(value, outer);
-  const [own] = rowsOfRecord(Node);
-  return [own ?? {}, ...rowsIn([Service, Checks, isObject(Services) ? Object.values(Services) : Services], own?.node)];
-}
+const OF_BODY: ReadonlySet<string> = new Set(['content-encoding', 'content-length', 'transfer-encoding']);
 
-/** An instance in the catalog's format includes its node. */
-function rowsOfRecord(record: Readonly<Record<string, unknown>>, outer?: StoredName): readonly ShownRow[] {
-  const text = (name: string): string | undefined => (typeof record[name] === 'string' ? record[name] : undefined);
-  const own = tenant(text('Partition'), text('Namespace'));
-  const named = (name: string): StoredName | undefined => (text(name) ? qualify(own, text(name)!) : undefined);
-  const node = text('Node') ? inPartition(own.partition, text('Node')!) : outer;
-  const createIndex = Number(record['CreateIndex'] ?? 0);
-  const [checkId, serviceId, serviceName] = [named('CheckID'), named('ServiceID'), named('ServiceName')];
-  const instance = (prefix: string): ShownRow => ({
-    ...{ node, createIndex, id: named(`${prefix}ID`), address: text(`${prefix}Address`) },
-    ...{ port: Number(record[`${prefix}Port`] ?? 0), tags: record[`${prefix}Tags`] as ShownRow['tags'] },
-  });
-  if (checkId) return [{ node, checkId, serviceId, serviceName, status: text('Status'), createIndex }];
-  if (text('Service')) return [{ ...instance(''), service: named('Service') }];
-  const address = text('Address');
-  return serviceName
-    ? [
-        { node, address },
-        { ...instance('Service'), service: serviceName },
-      ]
-    : [{ node, address, createIndex }];
-}
+const without = (rawHeaders: readonly string[], names: ReadonlySet<string>): readonly string[] =>
+  rawHeaders.filter((_, at) => !names.has(rawHeaders[at - (at % 2)]!.toLowerCase()));
 
 function headerIn(rawHeaders: readonly string[], name: string): string | undefined {
   const at = rawHeaders.findIndex((one, place) => place % 2 === 0 && one.toLowerCase() === name);
@@ -208,9 +183,9 @@ export function decodeResponse({ text, ageMs }: Stored): KeptAnswer {
     ['x-consul-knownleader', 'false'],
     ['x-consul-lastcontact', String(Math.round(ageMs))],
   ]);
-  const kept = head.rawHeaders
-    .map((one, at, all) => (at % 2 === 1 && current.get(all[at - 1]!.toLowerCase())) || one)
-    .filter((_, at, all) => !REPLACED.has(all[at - (at % 2)]!.toLowerCase()));
+  const kept = without(head.rawHeaders, REPLACED).map(
+    (one, at, all) => (at % 2 === 1 && current.get(all[at - 1]!.toLowerCase())) || one,
+  );
   const rawHeaders = [...kept, 'X-Cache', 'HIT', 'Age', String(Math.floor(ageMs / 1000))];
   return { head: { ...head, rawHeaders }, body: Buffer.from(body, 'base64') };
 }

@@ -1,55 +1,10 @@
-import type { CheckServiceNode, Node } from '@tribune/model';
-import {
-  INSTANCE_IDS,
-  type CatalogApi,
-  type QueryResponse,
-  type ReadOptions,
-  type Revisioned,
-} from '@tribune/protocol';
-import type { Question, ShownRow, StoredAnswers } from '@tribune/replica';
+import { INSTANCE_IDS, type CatalogApi, type ReadOptions } from '@tribune/protocol';
+import type { StoredAnswers } from '@tribune/replica';
 import { serviceHealth } from '@tribune/state-store';
+import { ADDRESSES, INSTANCES, NODES, resultOfQuery, rowsOf } from './stored-lists';
 import { StoredSource, type Asked } from './stored-source';
 
 type Where = ReadOptions & { readonly datacenter?: string; readonly peer?: string; readonly samenessGroup?: string };
-
-const rowsOf = ({ node, service, checks }: CheckServiceNode) => [node, service, ...checks];
-
-/** DNS needs only some of these items, so a stored result is still of use without those that have changed. */
-function narrowed<Result, Item>(
-  shows: Question['shows'],
-  itemsOf: (result: Result) => readonly Item[] | undefined,
-  withItems: (result: Result, items: readonly Item[]) => Result,
-  rowsOfItem: (item: Item) => readonly ShownRow[],
-): Asked<Result & { readonly revision: number }> {
-  const narrow: Question['narrow'] = (text, isCurrent) => {
-    const result = JSON.parse(text) as Result;
-    const items = itemsOf(result)!.filter((item) => isCurrent(rowsOfItem(item)));
-    return items.length > 0 ? JSON.stringify(withItems(result, items)) : undefined;
-  };
-  return {
-    question: { shows, narrow },
-    shownIn: (result) =>
-      itemsOf(result) && { revision: result.revision, rows: () => itemsOf(result)!.flatMap(rowsOfItem) },
-  };
-}
-
-const listOf = <Item>(shows: Question['shows'], rowsOfItem: (item: Item) => readonly ShownRow[]) =>
-  narrowed<Revisioned<readonly Item[]>, Item>(
-    shows,
-    ({ value }) => value,
-    (list, value) => ({ ...list, value }),
-    rowsOfItem,
-  );
-
-const NODES = listOf<Node>('nodes', (node) => [node]);
-const ADDRESSES = listOf<CheckServiceNode>('addresses', ({ node, service }) => [node, service]);
-const INSTANCES = listOf('selection', rowsOf);
-const QUERY = narrowed<QueryResponse, CheckServiceNode>(
-  'selection',
-  ({ value }) => (value?.datacenter && value.failovers === 0 ? value.instances : undefined),
-  (response, instances) => ({ ...response, value: { ...response.value!, instances } }),
-  rowsOf,
-);
 
 /** The catalog for a client agent's DNS. While no server responds, it gives the stored answers, and fails at once without one. */
 export function storedCatalog(catalog: CatalogApi, token: () => string, stored: StoredAnswers | undefined): CatalogApi {
@@ -90,7 +45,7 @@ export function storedCatalog(catalog: CatalogApi, token: () => string, stored: 
     // One stored answer serves all clients.
     executeQuery(query) {
       const { clientAddress: _, ...shared } = query;
-      return ask('executeQuery', shared, () => catalog.executeQuery(query), QUERY);
+      return ask('executeQuery', shared, () => catalog.executeQuery(query), resultOfQuery(query));
     },
     instances: (query) =>
       ask('instances', query, () => catalog.instances(query), query.address ? ADDRESSES : INSTANCES),

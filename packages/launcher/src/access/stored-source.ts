@@ -13,6 +13,7 @@ import {
   ReplicaError,
   type Question,
   type Recalled,
+  type RecordedResponse,
   type Recording,
   type ShownRow,
   type StoredAnswers,
@@ -38,9 +39,9 @@ interface Watched<Item, Key> extends ItemsDescription<Item, Key> {
 
 /** How the result of a call is compared with other answers. */
 export interface Asked<T> {
-  readonly question?: Pick<Question, 'shows' | 'narrow'>;
+  readonly question?: Pick<Question, 'shows' | 'query' | 'revise'>;
   /** Returns undefined for a result from another datacenter or a peer. */
-  readonly shownIn?: (result: T) => { readonly revision: number; readonly rows: () => readonly ShownRow[] } | undefined;
+  readonly shownIn?: (result: T) => Pick<RecordedResponse, 'revision' | 'rows' | 'query'> | undefined;
 }
 
 /** One attempt of a watch. Its caller opens the next one when it ends. */

@@ -16,19 +16,27 @@ export interface NewerKnowledge {
   readonly listedAt: (member: Member) => number;
 }
 
-/** Returns the keys of the values and members that are outdated in the answer to a question. */
+/** How an answer differs from newer ones. */
+export interface Contradictions {
+  /** The newest values, by their keys in {@link Shown.nodes}. */
+  readonly values: ReadonlyMap<string, string>;
+  /** The keys of the members that are gone, have a new critical check, or are new. */
+  readonly members: ReadonlySet<string>;
+}
+
+/** Compares the answer to a question with what the agent has learned since. */
 export function contradictions(
   { shown, revision }: Compared,
   { answers, listedAt }: NewerKnowledge,
   question: Question,
-): ReadonlySet<string> {
-  const outdated = new Set<string>();
+): Contradictions {
+  const [values, members] = [new Map<string, string>(), new Set<string>()];
   const undecided = new Map(shown.nodes);
   const own = new Map(shown.members?.map((member) => [keyOfMember(member), member]));
   const seenAt = new Map<string, number>();
   for (const newer of answers) {
     for (const [key, value] of newer.shown.nodes) {
-      if ((undecided.get(key) ?? value) !== value && concerns(question, value)) outdated.add(key);
+      if ((undecided.get(key) ?? value) !== value) values.set(key, value);
       undecided.delete(key);
     }
     for (const member of newer.shown.members ?? []) {
@@ -39,20 +47,14 @@ export function contradictions(
       const isNews = known
         ? failingIndex > Math.max(revision, known[4]) && question.shows !== 'nodes' && question.shows !== 'addresses'
         : createIndex > revision && belongsTo(question, member);
-      if (isNews && !newer.isMerged) outdated.add(key);
+      if (isNews && !newer.isMerged) members.add(key);
     }
   }
-  for (const [key, member] of own) if (listedAt(member) > (seenAt.get(key) ?? revision)) outdated.add(key);
-  return outdated;
+  const executedAt = (question.query && answers.find((one) => one.shown.query === question.query)?.revision) || 0;
+  for (const [key, member] of own)
+    if (Math.max(listedAt(member), executedAt) > (seenAt.get(key) ?? revision)) members.add(key);
+  return { values, members };
 }
-
-/** Returns whether one of these keys is among those of an answer, or of a part of it. */
-export const hasAny = ({ nodes, members = [] }: Shown, keys: ReadonlySet<string>): boolean =>
-  nodes.some(([key]) => keys.has(key)) || members.some((member) => keys.has(keyOfMember(member)));
-
-/** A selection has only instances that were healthy enough, and they still are unless a check has turned critical. */
-const concerns = ({ shows }: Question, value: string): boolean =>
-  shows !== 'selection' || (value !== 'passing' && value !== 'warning');
 
 /** Returns whether the answer to a question lists this node or instance, unless a filter hides it. */
 function belongsTo({ topics, shows }: Question, [node, id, service]: Member): boolean {

@@ -22,8 +22,8 @@ export class Listings {
   ) {}
 
   add(listing: Listing): void {
-    const { topic, scope } = listing;
-    this.pending.set(listingKey(topicKey(topic), scope), listing);
+    const { topic, namespace } = listing;
+    this.pending.set(listingKey(topicKey(topic), namespace), listing);
     // The response for any namespace has the node itself.
     if (topic.kind === 'node') this.pending.set(listingKey(topicKey(topic)), listing);
   }

@@ -2,8 +2,9 @@ import { BoundedMap, declareSize } from '@tribune/platform';
 import type { Topic } from '@tribune/protocol';
 import { nodeServices, serviceIndex, topicKey, type ReadTables } from '@tribune/state-store';
 import { tenantOf } from '@tribune/tenancy';
-import { contradictions, hasAny, type Compared } from './contradictions';
-import { listingKey, PASSING, type Question } from './question';
+import { contradictions, type Compared, type Contradictions } from './contradictions';
+import { listingKey, type Question } from './question';
+import { changesBy } from './row-changes';
 import { includes, shownBy, type Member, type Shown } from './shown';
 import type { StoredEntries, StoredEntry } from './stored-entries';
 import { decodeTopics, encodeTopic, rowsIn, topicOfKey, type StoredTopic } from './stored-rows';
@@ -42,7 +43,7 @@ export class NewerAnswers {
         checkId ? shows === undefined : !service || shows !== 'nodes',
       );
       const revision = Math.min(...topics.map((topic) => this.revisionOf(topic)));
-      return this.outdatedIn({ shown: shownBy(rows), revision }, question, true).size === 0;
+      return areNone(this.outdatedIn({ shown: shownBy(rows), revision }, question, true));
     };
     return tables && this.remembered(`${shows} ${keyOf(topics)}`, 0, isCurrent) ? tables : undefined;
   }
@@ -52,7 +53,7 @@ export class NewerAnswers {
     return this.remembered(key, text.length, () => {
       if (question.topics.length > 0 && this.hasNewerRows(question, shown, revision)) return undefined;
       const outdated = this.outdatedIn({ shown, revision }, question, false);
-      return outdated.size === 0 ? text : question.narrow?.(text, (rows) => !hasAny(shownBy(rows), outdated));
+      return areNone(outdated) ? text : question.revise?.(text, changesBy(outdated, question.shows === 'selection'));
     });
   }
 
@@ -102,23 +103,22 @@ export class NewerAnswers {
     return this.entries.after(revision, this.prefix).sort(([, a], [, b]) => b.revision! - a.revision!);
   }
 
-  private outdatedIn(older: Compared, question: Question, isRows: boolean): ReadonlySet<string> {
+  private outdatedIn(older: Compared, question: Question, isRows: boolean): Contradictions {
     const answers = this.newerThan(older.revision).map(([key, { shown = NOTHING, revision = 0 }]) => ({
       shown,
       revision,
       isMerged: isRows && topicOfKey(key) !== undefined,
     }));
-    const listedAt = (member: Member): number => this.listedAt(member, question, isRows);
+    const listedAt = (member: Member): number => this.listedAt(member, isRows);
     return contradictions(older, { answers, listedAt }, question);
   }
 
   /** Newer rows have already removed what they lack from older rows. */
-  private listedAt([node, , service, , failingIndex]: Member, { shows }: Question, isRows: boolean): number {
+  private listedAt([node, , service]: Member, isRows: boolean): number {
     const get = (key: string): StoredEntry | undefined => this.entries.get(this.prefix + key);
     const [ofNode, ofService] = [`node/${node}`, `service/${service}`];
     const tenant = tenantOf((topicOfKey(ofService) as Topic & { kind: 'service' }).service);
     const marks = service ? [listingKey(ofNode, tenant.namespace), listingKey(ofService)] : [listingKey(ofNode)];
-    if (shows === 'selection' && failingIndex === 0) marks.push(listingKey(ofService, PASSING));
     const rows = isRows ? [] : ['catalog', ofNode, ofService].map(get);
     return Math.max(
       ...rows.map((entry) => (entry?.shown?.members ? entry.revision! : 0)),
@@ -142,6 +142,8 @@ export class NewerAnswers {
     return this.entries.get(this.prefix + topicKey(topic))?.revision ?? 0;
   }
 }
+
+const areNone = ({ values, members }: Contradictions): boolean => values.size + members.size === 0;
 
 const keyOf = (topics: readonly Topic[]): string => JSON.stringify(topics.map(topicKey));
 

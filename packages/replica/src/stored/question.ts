@@ -1,6 +1,6 @@
 import type { Topic } from '@tribune/protocol';
 import { topicKey } from '@tribune/state-store';
-import type { ShownRow } from './shown';
+import type { ChangesOf } from './row-changes';
 
 /** What a token asks a client agent. */
 export interface Question {
@@ -21,10 +21,12 @@ export interface Question {
   readonly list?: string;
   /** Its answer has less than whole rows: only nodes, only the addresses of instances, or a selection of the healthy ones. */
   readonly shows?: 'nodes' | 'addresses' | 'selection' | undefined;
-  /** It asks for all instances of a service or node. A scope limits that to one namespace, or to those that are {@link PASSING}. */
-  readonly listing?: { readonly topic: Topic; readonly scope?: string | undefined } | undefined;
-  /** Removes the outdated instances or nodes from a response that is of use without them. Returns undefined if none is left. */
-  readonly narrow?: (text: string, isCurrent: (rows: readonly ShownRow[]) => boolean) => string | undefined;
+  /** It asks for all instances of a service, or for those of one namespace on a node. */
+  readonly listing?: { readonly topic: Topic; readonly namespace?: string } | undefined;
+  /** It executes this prepared query of this datacenter, without a limit. */
+  readonly query?: string | undefined;
+  /** Brings a response up to date that is of use without some of its instances or nodes. */
+  readonly revise?: ((text: string, changesOf: ChangesOf) => string) | undefined;
   /** The caller can evaluate rows, and filters them by the token. */
   readonly takesRows?: boolean;
   /** It asks for instances, or their proxies, with central configuration. Stored rows cannot answer that, but can outdate its response. */
@@ -35,8 +37,5 @@ export interface Question {
 export const markKey = (topic: Topic, list = ''): string =>
   `given/${topicKey(topic)}${topic.kind === 'catalog' ? list : ''}`;
 
-/** No namespace has this name. */
-export const PASSING = '?passing';
-
-/** Returns the key of the highest index of a response that had everything of a topic within a scope. */
-export const listingKey = (topic: string, scope = ''): string => `given/listing/${scope}/${topic}`;
+/** Returns the key of the highest index of a response that had everything of a topic in a namespace, or in all. */
+export const listingKey = (topic: string, namespace = ''): string => `given/listing/${namespace}/${topic}`;

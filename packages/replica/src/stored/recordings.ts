@@ -13,6 +13,8 @@ export interface RecordedResponse {
   readonly bytes?: number | undefined;
   /** Lists the nodes, instances and checks of this datacenter that it shows. It is called with `encode`. */
   readonly rows?: (() => Iterable<ShownRow>) | undefined;
+  /** It is the whole result of this prepared query. */
+  readonly query?: string | undefined;
   /** It is not written to the file, unless it replaces a response there. */
   readonly isVolatile?: boolean;
 }
@@ -124,12 +126,13 @@ export class Recordings {
 
   private copy(one: Pending): void {
     const { secret, request, response, hasChanged, confirmedMs, revision } = one;
+    const { rows, query } = response;
     one.terms ??= this.parts.permits.termsOf(secret);
     if (one.terms === undefined) return this.entries.delete(this.keyOf(secret, request));
     const key = (one.key ??= responseKey(secret, one.terms, request));
     const text = hasChanged ? response.encode() : this.entries.get(key)?.text;
     one.hasChanged = false;
     if (one.isVolatile && text !== undefined) this.entries.putVolatile(key, text, confirmedMs, revision);
-    else this.entries.put(key, text, confirmedMs, revision, response.rows && (() => shownBy(response.rows!())));
+    else this.entries.put(key, text, confirmedMs, revision, rows && (() => ({ ...shownBy(rows()), query })));
   }
 }

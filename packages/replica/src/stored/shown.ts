@@ -17,7 +17,7 @@ export interface ShownRow {
   readonly createIndex?: number | undefined;
 }
 
-/** A node, whose id and service are empty, or an instance. The indexes are those of its creation and of its newest check that fails. */
+/** A node, whose id and service are empty, or an instance. The indexes are those of its creation and of its newest critical check. */
 export type Member = readonly [node: string, id: string, service: string, createIndex: number, failingIndex: number];
 
 /** What a stored answer says about things that other answers show, too. */
@@ -27,9 +27,18 @@ export interface Shown {
   /** The services that it has instances of. */
   readonly services: readonly StoredName[];
   readonly members?: readonly Member[];
+  /** It is the whole result of this prepared query. */
+  readonly query?: string | undefined;
 }
 
 export const keyOfMember = ([node, id]: Member): string => `${node}\n${id}`;
+
+/** Returns the key of the member that a row is or belongs to. */
+export const keyOfRow = (row: ShownRow): string => keyOfMember(memberOf(row));
+
+/** Returns the key of a row in {@link Shown.nodes}. */
+export const keyOfValue = (row: ShownRow): string =>
+  row.service ? keyOfRow(row) : (row.checkId ? `${row.node} ${row.checkId}` : row.node!).toLowerCase();
 
 export function shownBy(rows: Iterable<ShownRow>): Shown {
   const [nodes, services, members] = [new Map<string, string>(), new Set<StoredName>(), new Map<string, Member>()];
@@ -37,11 +46,10 @@ export function shownBy(rows: Iterable<ShownRow>): Shown {
     const { node, address, service, checkId, status } = row;
     if (service) services.add(service);
     if (!node) continue;
-    const key = keyOfMember(memberOf(row));
+    const key = keyOfRow(row);
     members.set(key, memberOf(row, members.get(key)));
-    if (service) nodes.set(key, JSON.stringify([address ?? '', row.port ?? 0, row.tags ?? []]));
-    else if (checkId && status) nodes.set(`${node} ${checkId}`.toLowerCase(), status);
-    else if (address !== undefined) nodes.set(node.toLowerCase(), address);
+    const value = service ? JSON.stringify([address ?? '', row.port ?? 0, row.tags ?? []]) : checkId ? status : address;
+    if (value !== undefined) nodes.set(keyOfValue(row), value);
   }
   return { nodes: [...nodes], services: [...services], members: [...members.values()] };
 }
@@ -54,7 +62,7 @@ function memberOf(row: ShownRow, known?: Member): Member {
     id?.toLowerCase() ?? '',
     service?.toLowerCase() ?? '',
     checkId ? (known?.[3] ?? 0) : createIndex,
-    Math.max(known?.[4] ?? 0, checkId && row.status !== 'passing' ? createIndex : 0),
+    Math.max(known?.[4] ?? 0, checkId && row.status === 'critical' ? createIndex : 0),
   ];
 }
 

@@ -148,7 +148,7 @@ export class StoredAnswers implements Store {
   }
 
   /** Takes a response. Without `encode`, it cannot be stored, and only outdates the earlier ones. */
-  keep(question: Question, { index, isEmpty, encode, revision = 0, bytes, rows }: GivenResponse): void {
+  keep(question: Question, { index, isEmpty, encode, revision = 0, bytes, rows, query }: GivenResponse): void {
     if (!encode) this.dropResponse(question);
     if (isEmpty && this.former?.peek(question)) return;
     if (!isEmpty) this.former?.end(question);
@@ -156,7 +156,7 @@ export class StoredAnswers implements Store {
     const isVolatile = isEmpty || !(this.rule.isDurable(question) || (this.hasDiscovery && question.topics.length > 0));
     this.noteGiven(question, index, !isVolatile);
     if (!encode || (isVolatile && !question.isCached && !this.hasResponse(question))) return;
-    this.record(question, { encode, revision: Math.max(index, revision), bytes, rows, isVolatile })?.end();
+    this.record(question, { encode, revision: Math.max(index, revision), bytes, rows, query, isVolatile })?.end();
     // Without a feed, nothing else copies it.
     if (this.outage.isSuspected) this.recorder.settle(question);
   }

@@ -200,14 +200,17 @@ const register = (body) => ['PUT /catalog/register', { Node: 'ext', Address: OLD
 const check = (CheckID, Status) => ({
   Check: { CheckID, Name: CheckID, Status, ServiceID: 'db', Namespace: NAMESPACE },
 });
+const PRIMARY = { Service: 'db', Tags: ['primary'], Namespace: NAMESPACE };
 const CHANGES = {
   nothing: register({}),
-  metadata: register({ NodeMeta: { a: 'b' }, Service: { Service: 'db', Meta: { a: 'b' }, Namespace: NAMESPACE } }),
+  metadata: register({ NodeMeta: { a: 'b' }, Service: { ...PRIMARY, Meta: { a: 'b' } } }),
   'passing check': register(check('other', 'passing')),
   output: register({ Check: { ...check('up', 'passing').Check, Output: 'still up' } }),
   address: register({ Address: NEW }),
-  port: register({ Service: { Service: 'db', Port: 9, Namespace: NAMESPACE } }),
+  port: register({ Service: { ...PRIMARY, Port: 9 } }),
   status: register(check('up', 'critical')),
+  warning: register(check('up', 'warning')),
+  'lost tag': register({ Service: { Service: 'db', Namespace: NAMESPACE } }),
   'new check': register(check('other', 'critical')),
   removal: ['PUT /catalog/deregister', { Node: 'ext', ServiceID: 'db', Namespace: NAMESPACE }],
   'lost node': ['PUT /catalog/deregister', { Node: 'ext' }],
@@ -222,7 +225,11 @@ test.each([
   ['removal', 'db.service'],
   ['address', '/query/nearest/execute'],
   ['port', 'nearest.query'],
-  ['status', '/health/service/db?passing'],
+  ['warning', '/health/service/db?passing'],
+  ['warning', '/health/checks/db'],
+  ['lost tag', '/catalog/service/db'],
+  ['status', '/query/nearest/execute'],
+  ['removal', 'nearest.query'],
   ['removal', '/catalog/service/db'],
   ['removal', 'db.service, by a server'],
   ['metadata', 'db.service'],
@@ -235,17 +242,24 @@ test.each([
     const db = await databaseIn(cluster);
     const reader = witness === '/catalog/node/ext' ? TOKENS.application : db.narrow;
     const SPARE = '10.1.0.50';
-    await cluster.json(db.server, ...register(check('up', 'passing')));
-    await cluster.json(
-      db.server,
-      ...register({ Node: 'spare', Address: SPARE, Service: { Service: 'db', Namespace: NAMESPACE } }),
-    );
+    await cluster.json(db.server, ...register({ Service: PRIMARY, ...check('up', 'passing') }));
+    await cluster.json(db.server, ...register({ Node: 'spare', Address: SPARE, Service: PRIMARY }));
     const resolve = async (name) =>
       (await db.dns(name.replace(/service$/, `service.${NAMESPACE}.ns`))).split(',').sort().join();
     const status = async (token, path) => (await clients.http(db.agent, { path, token })).status;
+    const execute = async () => {
+      const { text } = await clients.http(db.agent, {
+        path: '/query/nearest/execute?stale',
+        token: TOKENS.application,
+      });
+      return JSON.parse(text)
+        .Nodes.map(({ Node, Service }) => Node.Address + (Service.Port ? `:${Service.Port}` : ''))
+        .sort()
+        .join();
+    };
     const answers = async (knownService?) => ({
       query: await resolve('nearest.query'),
-      executed: await status(TOKENS.application, '/query/nearest/execute?stale'),
+      executed: await execute(),
       service: knownService ?? (await resolve('db.service')),
       response: await status(db.narrow, '/health/service/db?stale'),
       node: await resolve('ext.node'),
@@ -264,7 +278,7 @@ test.each([
     }
     await timeline.sleep(500);
     const both = `${OLD},${SPARE}`;
-    const before = { query: both, executed: 200, service: both, response: 200, node: OLD, reverse: 1 };
+    const before = { query: both, executed: both, service: both, response: 200, node: OLD, reverse: 1 };
     // The first lookup of a service cannot tell what has been removed before.
     expect(await answers(witness.endsWith('by a server') ? both : undefined)).toEqual(before);
     await timeline.sleep(6_000);
@@ -282,11 +296,13 @@ test.each([
     const after = await answers();
     const ofNode = change === 'address' || change === 'lost node';
     if (change === 'nothing') return expect(after).toEqual(before);
-    if (['metadata', 'passing check', 'output'].includes(change))
-      return expect(after).toMatchObject({ query: both, executed: 200, node: OLD, reverse: 1 });
-    expect(after).toEqual({
-      query: witness === 'nearest.query' ? both : SPARE,
-      executed: 500,
+    if (['metadata', 'passing check', 'output', 'warning'].includes(change))
+      return expect(after).toMatchObject({ query: both, executed: both, node: OLD, reverse: 1 });
+    const kept = { address: `${NEW},${SPARE}`, port: both }[change] ?? SPARE;
+    expect(after).toMatchObject({ query: kept, executed: change === 'port' ? `${OLD}:9,${SPARE}` : kept });
+    // A query may have left the instance out for other reasons.
+    if (witness.includes('query') && !['address', 'port'].includes(change)) return;
+    expect(after).toMatchObject({
       service: witness.startsWith('db.service') ? SPARE : witness === 'nearest.query' ? expect.any(String) : 'SERVFAIL',
       // Any token may read the rows that DNS has loaded.
       response: witness === 'db.service' ? 200 : 500,

@@ -1,0 +1,91 @@
+/** These functions read and update the nodes, instances and checks in the body of a stored response. */
+import { gunzipSync } from 'node:zlib';
+import { encodeJson, isObject, type JsonLayout } from '@tribune/http-api';
+import type { ChangesOf, RowChange, ShownRow } from '@tribune/replica';
+import { inPartition, qualify, tenant, type StoredName } from '@tribune/tenancy';
+
+/** A larger response is not compared with other answers. */
+const COMPARED_BYTES_MAX = 4 << 20;
+
+type Fields = Readonly<Record<string, unknown>>;
+
+interface Executed {
+  readonly Nodes: readonly {
+    readonly Node: Fields;
+    readonly Service: Fields;
+    readonly Checks: readonly Fields[] | null;
+  }[];
+}
+
+const parsed = (body: Buffer, isGzipped: boolean): unknown =>
+  JSON.parse((isGzipped ? gunzipSync(body, { maxOutputLength: COMPARED_BYTES_MAX }) : body).toString());
+
+/** Brings the result of a prepared query up to date. */
+export function revisedResult(body: Buffer, isGzipped: boolean, layout: JsonLayout, changesOf: ChangesOf): Buffer {
+  const result = parsed(body, isGzipped) as Executed;
+  const Nodes = changesOf(result.Nodes.map((one) => rowsIn(one))).flatMap((changes, at) => {
+    if (!changes) return [];
+    const [{ Node, Service, Checks }, [node, service, ...checks]] = [result.Nodes[at]!, changes];
+    return {
+      Node: changed(Node, node),
+      Service: changed(Service, service),
+      Checks: Checks && Checks.map((check, place) => changed(check, checks[place])),
+    };
+  });
+  return Buffer.from(encodeJson({ ...result, Nodes }, layout));
+}
+
+/** The other addresses of what has moved, and the output of a check with a new status, are not known. */
+function changed(record: Fields, { address, port, tags, status }: RowChange = {}): Fields {
+  if (status !== undefined) return { ...record, Status: status, Output: '' };
+  if (address === undefined) return record;
+  const hasMoved = address !== record['Address'] || port !== record['Port'];
+  return {
+    ...record,
+    Address: address,
+    ...(tags && { Port: port, Tags: tags }),
+    ...(hasMoved && { TaggedAddresses: null }),
+  };
+}
+
+export function rowsOfBody(body: Buffer, isGzipped: boolean): readonly ShownRow[] {
+  try {
+    return rowsIn(parsed(body, isGzipped));
+  } catch {
+    return [];
+  }
+}
+
+/** Finds the nodes, instances and checks in a response of the catalog, of health or of a prepared query. */
+function rowsIn(value: unknown, outer?: StoredName): readonly ShownRow[] {
+  if (Array.isArray(value)) return value.flatMap((one) => rowsIn(one, outer));
+  if (!isObject(value)) return [];
+  const { Node, Nodes, Service, Checks, Services } = value;
+  if (Nodes !== undefined) return value['Failovers'] === 0 && !value['PeerName'] ? rowsIn(Nodes) : [];
+  if (!isObject(Node)) return rowsOfRecord(value, outer);
+  const [own] = rowsOfRecord(Node);
+  return [own ?? {}, ...rowsIn([Service, Checks, isObject(Services) ? Object.values(Services) : Services], own?.node)];
+}
+
+/** An instance in the catalog's format includes its node. */
+function rowsOfRecord(record: Readonly<Record<string, unknown>>, outer?: StoredName): readonly ShownRow[] {
+  const text = (name: string): string | undefined => (typeof record[name] === 'string' ? record[name] : undefined);
+  const own = tenant(text('Partition'), text('Namespace'));
+  const named = (name: string): StoredName | undefined => (text(name) ? qualify(own, text(name)!) : undefined);
+  const node = text('Node') ? inPartition(own.partition, text('Node')!) : outer;
+  const createIndex = Number(record['CreateIndex'] ?? 0);
+  const [checkId, serviceId, serviceName] = [named('CheckID'), named('ServiceID'), named('ServiceName')];
+  const instance = (prefix: string): ShownRow => ({
+    ...{ node, createIndex, id: named(`${prefix}ID`), address: text(`${prefix}Address`) },
+    ...{ port: Number(record[`${prefix}Port`] ?? 0), tags: record[`${prefix}Tags`] as ShownRow['tags'] },
+  });
+  if (checkId) return [{ node, checkId, serviceId, serviceName, status: text('Status'), createIndex }];
+  if (text('Service')) return [{ ...instance(''), service: named('Service') }];
+  const address = text('Address');
+  return serviceName
+    ? [
+        { node, address },
+        { ...instance('Service'), service: serviceName },
+      ]
+    : [{ node, address, createIndex }];
+}

@@ -1,0 +1,79 @@
+// DNS needs only some items of these results, so a stored one takes over newer values, and loses the items that are gone.
+import type { CheckServiceNode, Node } from '@tribune/model';
+import type { QueryExecution, QueryResponse, Revisioned } from '@tribune/protocol';
+import type { ChangesOf, Question, RowChange, ShownRow } from '@tribune/replica';
+import type { Asked } from './stored-source';
+
+interface Items<Item> {
+  readonly shows: Question['shows'];
+  readonly rowsOf: (item: Item) => readonly ShownRow[];
+  /** Returns undefined if the item no longer belongs to the result. */
+  readonly changed: (item: Item, changes: readonly RowChange[]) => Item | undefined;
+}
+
+export const rowsOf = ({ node, service, checks }: CheckServiceNode) => [node, service, ...checks];
+
+const hasMoved = (row: ShownRow, { address = row.address, port = row.port }: RowChange): boolean =>
+  address !== row.address || port !== row.port;
+
+/** The other addresses of what has moved are not known. */
+const changed = <Row extends ShownRow>(row: Row, change: RowChange = {}): Row => ({
+  ...row,
+  ...change,
+  ...(hasMoved(row, change) && { taggedAddresses: null }),
+});
+
+const HEALTHY: Items<CheckServiceNode> = {
+  shows: 'selection',
+  rowsOf,
+  changed: (item, [node, service, ...checks]) => ({
+    node: changed(item.node, node),
+    service: changed(item.service, service),
+    checks: item.checks.map((check, at) => changed(check, checks[at])),
+  }),
+};
+
+const revised = <Item>(items: Items<Item>, given: readonly Item[], changesOf: ChangesOf): readonly Item[] =>
+  changesOf(given.map(items.rowsOf)).flatMap((changes, at) => (changes && items.changed(given[at]!, changes)) ?? []);
+
+const listOf = <Item>(items: Items<Item>): Asked<Revisioned<readonly Item[]>> => ({
+  question: {
+    shows: items.shows,
+    revise(text, changesOf) {
+      const list = JSON.parse(text) as Revisioned<readonly Item[]>;
+      return JSON.stringify({ ...list, value: revised(items, list.value, changesOf) });
+    },
+  },
+  shownIn: ({ revision, value }) => ({ revision, rows: () => value.flatMap(items.rowsOf) }),
+});
+
+export const INSTANCES = listOf(HEALTHY);
+export const NODES = listOf<Node>({
+  shows: 'nodes',
+  rowsOf: (node) => [node],
+  changed: (node, [change]) => changed(node, change),
+});
+/** These are the instances with one address, whatever their tags. */
+export const ADDRESSES = listOf<CheckServiceNode>({
+  shows: 'addresses',
+  rowsOf: ({ node, service }) => [node, service],
+  changed: (item, [, service]) =>
+    (service?.address ?? item.service.address) === item.service.address ? item : undefined,
+});
+
+const reviseQuery: Question['revise'] = (text, changesOf) => {
+  const { value, ...response } = JSON.parse(text) as QueryResponse;
+  const instances = revised(HEALTHY, value!.instances, changesOf);
+  return JSON.stringify({ ...response, value: { ...value, instances } });
+};
+
+export function resultOfQuery({ query: name, limit, connect }: QueryExecution): Asked<QueryResponse> {
+  const query = limit || connect ? undefined : name.toLowerCase();
+  return {
+    question: { shows: 'selection', query, revise: reviseQuery },
+    shownIn: ({ revision, value, isFiltered }) =>
+      value?.datacenter && value.failovers === 0
+        ? { revision, rows: () => value.instances.flatMap(rowsOf), query: isFiltered ? undefined : query }
+        : undefined,
+  };
+}
