@@ -85,11 +85,11 @@ describe('a certificate is renewed before its timer', () => {
     expect(requests).toBe(1);
   });
 
-  test('when it is refused, but only once a minute', async () => {
+  test('when it is refused, but only twice a minute', async () => {
     for (let second = 0; second < 90; second++) {
       renewal.wasRefused();
       await clock.elapse(1_000);
     }
-    expect(requests).toBe(2);
+    expect(requests).toBe(4);
   });
 });

@@ -24,7 +24,7 @@ const EARLIEST = 0.6;
 const LATEST = 0.8;
 /** Timers stand still while a machine is suspended, so the wall clock is read this often. */
 const CHECK_MS = 30_000;
-/** If a new certificate is refused, too, another one would not help so soon. */
+/** A rebuild changes the CA twice, at its start and with its restore. After that, another certificate would not help so soon. */
 const REFUSAL_PAUSE_MS = 60_000;
 
 /** Gets a certificate from the servers when the agent starts, and a new one long before it expires, or when it is refused. */
@@ -32,7 +32,8 @@ export class CertificateRenewal implements Startable {
   private timer: Timer | undefined;
   private stopping = new AbortController();
   private isRenewing = false;
-  private refusedAtMs = -Infinity;
+  /** The times of the last two refusals that were followed by a request. */
+  private refusalsMs: readonly [number, number] = [-Infinity, -Infinity];
 
   /** `issued`: a certificate that the agent has already. */
   constructor(
@@ -55,8 +56,8 @@ export class CertificateRenewal implements Startable {
   /** A server has refused the certificate. */
   wasRefused(): void {
     const nowMs = this.collaborators.clock.monotonicMs();
-    if (this.isRenewing || this.stopping.signal.aborted || nowMs - this.refusedAtMs < REFUSAL_PAUSE_MS) return;
-    this.refusedAtMs = nowMs;
+    if (this.isRenewing || this.stopping.signal.aborted || nowMs - this.refusalsMs[0] < REFUSAL_PAUSE_MS) return;
+    this.refusalsMs = [this.refusalsMs[1], nowMs];
     this.renewInBackground();
   }
 
