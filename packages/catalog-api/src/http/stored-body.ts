@@ -26,16 +26,19 @@ export function revisedResult(body: Buffer, isGzipped: boolean, layout: JsonLayo
   const Nodes = changesOf(result.Nodes.map((one) => rowsIn(one))).flatMap((changes, at) => {
     if (!changes) return [];
     const [{ Node, Service, Checks }, [node, service, ...checks]] = [result.Nodes[at]!, changes];
+    const tags = service?.tags ? { ServiceTags: service.tags } : {};
     return {
       Node: changed(Node, node),
       Service: changed(Service, service),
-      Checks: Checks && Checks.map((check, place) => changed(check, checks[place])),
+      Checks:
+        Checks &&
+        Checks.map((check, place) => ({ ...changed(check, checks[place]), ...(check['ServiceID'] ? tags : {}) })),
     };
   });
   return Buffer.from(encodeJson({ ...result, Nodes }, layout));
 }
 
-/** The other addresses of what has moved, and the output of a check with a new status, are not known. */
+/** The other addresses and ports of what has moved, and the output of a check with a new status, are not known. */
 function changed(record: Fields, { address, port, tags, status }: RowChange = {}): Fields {
   if (status !== undefined) return { ...record, Status: status, Output: '' };
   if (address === undefined) return record;
@@ -44,7 +47,7 @@ function changed(record: Fields, { address, port, tags, status }: RowChange = {}
     ...record,
     Address: address,
     ...(tags && { Port: port, Tags: tags }),
-    ...(hasMoved && { TaggedAddresses: null }),
+    ...(hasMoved && { TaggedAddresses: null, ...('Ports' in record && { Ports: null }) }),
   };
 }
 

@@ -1,5 +1,4 @@
 /** These functions convert between HTTP and the stored answers of a client agent. The pipeline decides when one is given. */
-import { ANONYMOUS_SECRET } from '@tribune/acl';
 import { REVIEWED_BYTES_MAX, type KeptAnswer } from '@tribune/pipeline/forwarding';
 import { encodeJson, parseGoDuration, type JsonLayout } from '@tribune/http-api';
 import { keyOf, type Stored } from '@tribune/pipeline';
@@ -117,15 +116,11 @@ export function keepResponse(
   if (statusCode !== 200) return;
   const index = Number(headerIn(rawHeaders, 'x-consul-index') ?? 0);
   if (!given) return stored.keep(question, { index, isEmpty: false });
-  // The anonymous token is not told that something is hidden from it.
-  const mayLack = stored.hasAcls && ['', ANONYMOUS_SECRET].includes(question.secret);
-  const isWhole = !mayLack && !headerIn(rawHeaders, 'x-consul-results-filtered-by-acls');
-  if (isWhole) stored.noteListing(question, index);
   const body = ownedBuffer(given);
   const isGzipped = headerIn(rawHeaders, 'content-encoding') === 'gzip';
   stored.keep(question, {
     ...{ index, revision, bytes: body.length, isEmpty: body.length <= EMPTY_BYTES_MAX },
-    query: isWhole ? question.query : undefined,
+    isWhole: !headerIn(rawHeaders, 'x-consul-results-filtered-by-acls'),
     ...codecOf(
       { statusCode, statusMessage, rawHeaders },
       body,

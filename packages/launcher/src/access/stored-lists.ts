@@ -16,11 +16,11 @@ export const rowsOf = ({ node, service, checks }: CheckServiceNode) => [node, se
 const hasMoved = (row: ShownRow, { address = row.address, port = row.port }: RowChange): boolean =>
   address !== row.address || port !== row.port;
 
-/** The other addresses of what has moved are not known. */
+/** The other addresses and ports of what has moved are not known. */
 const changed = <Row extends ShownRow>(row: Row, change: RowChange = {}): Row => ({
   ...row,
   ...change,
-  ...(hasMoved(row, change) && { taggedAddresses: null }),
+  ...(hasMoved(row, change) && { taggedAddresses: null, ports: null }),
 });
 
 const HEALTHY: Items<CheckServiceNode> = {
@@ -73,7 +73,7 @@ export function resultOfQuery({ query: name, limit, connect }: QueryExecution): 
     question: { shows: 'selection', query, revise: reviseQuery },
     shownIn: ({ revision, value, isFiltered }) =>
       value?.datacenter && value.failovers === 0
-        ? { revision, rows: () => value.instances.flatMap(rowsOf), query: isFiltered ? undefined : query }
+        ? { revision, rows: () => value.instances.flatMap(rowsOf), isWhole: !isFiltered }
         : undefined,
   };
 }

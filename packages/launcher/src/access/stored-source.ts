@@ -11,9 +11,9 @@ import {
 } from '@tribune/protocol';
 import {
   ReplicaError,
+  type GivenResponse,
   type Question,
   type Recalled,
-  type RecordedResponse,
   type Recording,
   type ShownRow,
   type StoredAnswers,
@@ -41,7 +41,7 @@ interface Watched<Item, Key> extends ItemsDescription<Item, Key> {
 export interface Asked<T> {
   readonly question?: Pick<Question, 'shows' | 'query' | 'revise'>;
   /** Returns undefined for a result from another datacenter or a peer. */
-  readonly shownIn?: (result: T) => Pick<RecordedResponse, 'revision' | 'rows' | 'query'> | undefined;
+  readonly shownIn?: (result: T) => Pick<GivenResponse, 'revision' | 'rows' | 'isWhole'> | undefined;
 }
 
 /** One attempt of a watch. Its caller opens the next one when it ends. */

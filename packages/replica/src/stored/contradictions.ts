@@ -33,6 +33,7 @@ export function contradictions(
   const [values, members] = [new Map<string, string>(), new Set<string>()];
   const undecided = new Map(shown.nodes);
   const own = new Map(shown.members?.map((member) => [keyOfMember(member), member]));
+  // An instance is gone for good if another service has its ID.
   const seenAt = new Map<string, number>();
   for (const newer of answers) {
     for (const [key, value] of newer.shown.nodes) {
@@ -42,7 +43,7 @@ export function contradictions(
     for (const member of newer.shown.members ?? []) {
       const key = keyOfMember(member);
       const known = own.get(key);
-      if (known && !seenAt.has(key)) seenAt.set(key, newer.revision);
+      if (known && !seenAt.has(key)) seenAt.set(key, known[2] === member[2] ? newer.revision : -Infinity);
       const [, , , createIndex, failingIndex] = member;
       const isNews = known
         ? failingIndex > Math.max(revision, known[4]) && question.shows !== 'nodes' && question.shows !== 'addresses'

@@ -1,6 +1,6 @@
 import { BoundedMap, type Clock } from '@tribune/platform';
 import type { TokenTopics } from '../tokens/token-topics';
-import { shownBy, type ShownRow } from './shown';
+import { shownBy, type Shown, type ShownRow } from './shown';
 import { responseKey, tokenKey, type StoredEntries } from './stored-entries';
 
 /** A server's response to one token. */
@@ -132,7 +132,8 @@ export class Recordings {
     const key = (one.key ??= responseKey(secret, one.terms, request));
     const text = hasChanged ? response.encode() : this.entries.get(key)?.text;
     one.hasChanged = false;
-    if (one.isVolatile && text !== undefined) this.entries.putVolatile(key, text, confirmedMs, revision);
-    else this.entries.put(key, text, confirmedMs, revision, rows && (() => ({ ...shownBy(rows()), query })));
+    const show = rows && ((): Shown => ({ ...shownBy(rows()), query }));
+    if (one.isVolatile && text !== undefined) this.entries.putVolatile(key, text, confirmedMs, revision, show);
+    else this.entries.put(key, text, confirmedMs, revision, show);
   }
 }

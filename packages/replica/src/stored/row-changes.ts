@@ -8,22 +8,22 @@ export type RowChange = Pick<ShownRow, 'address' | 'port' | 'tags' | 'status'>;
 export type ChangesOf = (items: readonly (readonly ShownRow[])[]) => readonly (readonly RowChange[] | undefined)[];
 
 /**
- * Brings a selection up to date without the definition of its query. An instance goes if it has turned critical, or has lost a tag that
- * the query may demand, because all its instances had it.
+ * Brings a response up to date. A selection loses the instances that have turned critical. Its query's definition is not known, but may
+ * demand a tag that all instances had, so those that have lost one go, too, unless that leaves none.
  */
 export const changesBy =
   ({ values, members }: Contradictions, isSelection: boolean): ChangesOf =>
   (items) => {
-    const [first = [], ...others] = items.map((rows) => rows.flatMap(({ tags }) => tags ?? []));
-    const demanded = first.filter((tag) => others.every((tags) => tags.includes(tag)));
-    const deselects = ({ status, tags }: RowChange): boolean =>
-      status === 'critical' || (tags != null && demanded.some((tag) => !tags.includes(tag)));
-    return items.map((rows) => {
+    const left = items.map((rows) => {
       const changes = rows.map((row) => changeOf(row, values.get(keyOfValue(row))));
-      return rows.some((row) => members.has(keyOfRow(row))) || (isSelection && changes.some(deselects))
-        ? undefined
-        : changes;
+      const hasFailed = isSelection && changes.some(({ status }) => status === 'critical');
+      return hasFailed || rows.some((row) => members.has(keyOfRow(row))) ? undefined : changes;
     });
+    const [first = [], ...others] = items.map((rows) => rows.flatMap(({ tags }) => tags ?? []));
+    const demanded = first.filter((tag) => isSelection && others.every((tags) => tags.includes(tag)));
+    const hasTags = ({ tags }: RowChange): boolean => !tags || demanded.every((tag) => tags.includes(tag));
+    const tagged = left.map((changes) => (changes?.every(hasTags) ? changes : undefined));
+    return tagged.some(Boolean) ? tagged : left;
   };
 
 function changeOf({ service, checkId }: ShownRow, value: string | undefined): RowChange {

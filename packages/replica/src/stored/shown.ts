@@ -36,9 +36,11 @@ export const keyOfMember = ([node, id]: Member): string => `${node}\n${id}`;
 /** Returns the key of the member that a row is or belongs to. */
 export const keyOfRow = (row: ShownRow): string => keyOfMember(memberOf(row));
 
-/** Returns the key of a row in {@link Shown.nodes}. */
-export const keyOfValue = (row: ShownRow): string =>
-  row.service ? keyOfRow(row) : (row.checkId ? `${row.node} ${row.checkId}` : row.node!).toLowerCase();
+/** Returns the key of a row in {@link Shown.nodes}. It names the service, because another one can take over an ID. */
+export function keyOfValue({ node, id, service, checkId, serviceName = '' }: ShownRow): string {
+  const ofCheck = serviceName ? `${node} ${checkId}\n${serviceName}` : `${node} ${checkId}`;
+  return (service ? `${node}\n${id}\n${service}` : checkId ? ofCheck : node!).toLowerCase();
+}
 
 export function shownBy(rows: Iterable<ShownRow>): Shown {
   const [nodes, services, members] = [new Map<string, string>(), new Set<StoredName>(), new Map<string, Member>()];

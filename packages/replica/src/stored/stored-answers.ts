@@ -1,4 +1,4 @@
-import type { Grant } from '@tribune/acl';
+import { ANONYMOUS_SECRET, type Grant } from '@tribune/acl';
 import type { Timer } from '@tribune/platform';
 import type { LinkState, Topic, Ways } from '@tribune/protocol';
 import { topicKey, type View } from '@tribune/state-store';
@@ -24,10 +24,12 @@ export interface StoredAnswersParts extends Omit<RecorderParts, 'succession'>, R
 }
 
 /** An answer that a client gets, and that no stored rows can repeat. */
-export interface GivenResponse extends Partial<Omit<RecordedResponse, 'isVolatile'>> {
+export interface GivenResponse extends Partial<Omit<RecordedResponse, 'isVolatile' | 'query'>> {
   /** The index that it reports. */
   readonly index: number;
   readonly isEmpty: boolean;
+  /** The server has not said that it hides anything from the token. */
+  readonly isWhole?: boolean;
 }
 
 /**
@@ -148,7 +150,11 @@ export class StoredAnswers implements Store {
   }
 
   /** Takes a response. Without `encode`, it cannot be stored, and only outdates the earlier ones. */
-  keep(question: Question, { index, isEmpty, encode, revision = 0, bytes, rows, query }: GivenResponse): void {
+  keep(question: Question, { index, isEmpty, encode, revision = 0, bytes, rows, isWhole }: GivenResponse): void {
+    // The anonymous token is not told that something is hidden from it.
+    const lacksNothing = isWhole && !(this.hasAcls && ['', ANONYMOUS_SECRET].includes(question.secret));
+    const query = lacksNothing ? question.query : undefined;
+    if (lacksNothing) this.noteListing(question, index);
     if (!encode) this.dropResponse(question);
     if (isEmpty && this.former?.peek(question)) return;
     if (!isEmpty) this.former?.end(question);

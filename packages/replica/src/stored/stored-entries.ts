@@ -120,8 +120,8 @@ export class StoredEntries {
   }
 
   /** Keeps a text in memory only, unless it replaces one of the file. */
-  putVolatile(key: string, text: string, confirmedMs: number, revision: number): void {
-    if (this.entries.has(key)) return this.put(key, text, confirmedMs, revision);
+  putVolatile(key: string, text: string, confirmedMs: number, revision: number, show?: () => Shown): void {
+    if (this.entries.has(key)) return this.put(key, text, confirmedMs, revision, show);
     this.version++;
     this.volatile.set(key, { text, sinceMs: confirmedMs, confirmedMs, revision }, text.length);
   }

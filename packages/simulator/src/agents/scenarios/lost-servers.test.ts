@@ -211,6 +211,7 @@ const CHANGES = {
   status: register(check('up', 'critical')),
   warning: register(check('up', 'warning')),
   'lost tag': register({ Service: { Service: 'db', Namespace: NAMESPACE } }),
+  'reused ID': register({ Service: { ...PRIMARY, ID: 'db', Service: 'vault', Port: 9 } }),
   'new check': register(check('other', 'critical')),
   removal: ['PUT /catalog/deregister', { Node: 'ext', ServiceID: 'db', Namespace: NAMESPACE }],
   'lost node': ['PUT /catalog/deregister', { Node: 'ext' }],
@@ -228,6 +229,8 @@ test.each([
   ['warning', '/health/service/db?passing'],
   ['warning', '/health/checks/db'],
   ['lost tag', '/catalog/service/db'],
+  ['reused ID', '/catalog/node/ext'],
+  ['output', 'nearest.query, without a token'],
   ['status', '/query/nearest/execute'],
   ['removal', 'nearest.query'],
   ['removal', '/catalog/service/db'],
@@ -281,15 +284,21 @@ test.each([
     const before = { query: both, executed: both, service: both, response: 200, node: OLD, reverse: 1 };
     // The first lookup of a service cannot tell what has been removed before.
     expect(await answers(witness.endsWith('by a server') ? both : undefined)).toEqual(before);
+    // This response replaces the stored one.
+    await status(TOKENS.application, '/query/nearest/execute');
     await timeline.sleep(6_000);
     // It then follows nothing.
     await db.restartAgent();
     await cluster.json(db.server, ...CHANGES[change]);
     await timeline.sleep(500);
+    const setDnsToken = (Token) =>
+      witness.endsWith('without a token') && cluster.ask(db.agent, 'PUT /agent/token/dns', { Token });
+    await setDnsToken('anonymous');
     await (witness.startsWith('/')
       ? status(reader, `${witness}${witness.includes('?') ? '&' : '?'}stale`)
       : resolve(witness.split(',')[0]));
     await timeline.sleep(100);
+    await setDnsToken(TOKENS.dns);
     db.server.process.kill();
     await timeline.sleep(3_000);
 
