@@ -160,6 +160,9 @@ test('a prepared query fails over in its group, which need not be the default', 
   await ok(root, 'POST /v1/query', { Name: 'db', Service });
   await register('eu', 'critical');
   expect(await ok(web, 'GET /v1/query/db/execute')).toMatchObject({ Failovers: 1, Nodes: [{ Service: { Port: 2 } }] });
+  const { SecretID } = await ok(root, 'PUT /v1/acl/token', {});
+  await register('eu');
+  expect((await as(SecretID)('GET /v1/query/db/execute')).headers['x-consul-results-filtered-by-acls']).toBe('true');
   const both = await root('POST /v1/query', { Name: 'both', Service: { ...Service, Failover: { NearestN: 1 } } });
   expect(textOf(both)).toContain('SamenessGroup cannot be combined');
 });

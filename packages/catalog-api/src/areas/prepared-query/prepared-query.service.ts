@@ -207,18 +207,23 @@ export class PreparedQueryService {
     call: ReadingCall,
   ): Promise<ExecutedQuery | Forward> {
     const select = (service: ServiceQuery) => this.select(service, execution, true, call, runner);
+    let hasHidden = false;
     const request: FailoverRequest = {
       service: query.Service,
       limit: execution.limit,
       connect: execution.connect,
       consistency: isStale ? 'stale' : 'linearizable',
       token: () => tokenAbroad(runner),
-      selectHere: async (service) => (await answeredHere<Selection>(select(service))).instances,
+      async selectHere(service) {
+        const { instances, isFiltered } = await answeredHere<Selection>(select(service));
+        hasHidden ||= isFiltered;
+        return instances;
+      },
     };
     if (query.Service.SamenessGroup !== '') {
       if (this.view.isPartial) return TO_SERVER;
       const isSorted = (execution.near || query.Service.Near) !== '';
-      return { index, query, ...(await this.inGroup(request)), isSorted, isFiltered: false };
+      return { index, query, ...(await this.inGroup(request)), isSorted, isFiltered: hasHidden };
     }
     const selection = await select(query.Service);
     if (selection instanceof Forward) return selection;
