@@ -36,11 +36,12 @@ export const keyOfMember = ([node, id]: Member): string => `${node}\n${id}`;
 /** Returns the key of the member that a row is or belongs to. */
 export const keyOfRow = (row: ShownRow): string => keyOfMember(memberOf(row));
 
-/** Returns the key of a row in {@link Shown.nodes}. It names the service, because another one can take over an ID. */
-export function keyOfValue({ node, id, service, checkId, serviceName = '' }: ShownRow): string {
-  const ofCheck = serviceName ? `${node} ${checkId}\n${serviceName}` : `${node} ${checkId}`;
-  return (service ? `${node}\n${id}\n${service}` : checkId ? ofCheck : node!).toLowerCase();
-}
+/**
+ * Returns the key of a row in {@link Shown.nodes}. It has the exact names that decide who may read the row, because a value is passed
+ * from one token's answer to another's.
+ */
+export const keyOfValue = ({ node, id, service, checkId, serviceName = '' }: ShownRow): string =>
+  JSON.stringify(service ? [node, service, id] : checkId ? [node, serviceName, '', checkId] : [node]);
 
 export function shownBy(rows: Iterable<ShownRow>): Shown {
   const [nodes, services, members] = [new Map<string, string>(), new Set<StoredName>(), new Map<string, Member>()];
@@ -68,8 +69,8 @@ function memberOf(row: ShownRow, known?: Member): Member {
   ];
 }
 
-export function includes({ nodes, services }: Shown, topic: Topic): boolean {
-  if (topic.kind === 'node') return nodes.some(([key]) => key === topic.node.toLowerCase());
+export function includes({ members = [], services }: Shown, topic: Topic): boolean {
+  if (topic.kind === 'node') return members.some(([node]) => node === topic.node.toLowerCase());
   return topic.kind === 'service' && services.some((one) => one.toLowerCase() === topic.service.toLowerCase());
 }
 

@@ -212,6 +212,8 @@ const CHANGES = {
   warning: register(check('up', 'warning')),
   'lost tag': register({ Service: { Service: 'db', Namespace: NAMESPACE } }),
   'reused ID': register({ Service: { ...PRIMARY, ID: 'db', Service: 'vault', Port: 9 } }),
+  'node like a check': register({ Node: 'ext up', Address: 'critical' }),
+  'service in capitals': register({ Service: { ...PRIMARY, ID: 'db', Service: 'DB', Port: 9 } }),
   'new check': register(check('other', 'critical')),
   removal: ['PUT /catalog/deregister', { Node: 'ext', ServiceID: 'db', Namespace: NAMESPACE }],
   'lost node': ['PUT /catalog/deregister', { Node: 'ext' }],
@@ -230,6 +232,8 @@ test.each([
   ['warning', '/health/checks/db'],
   ['lost tag', '/catalog/service/db'],
   ['reused ID', '/catalog/node/ext'],
+  ['service in capitals', '/catalog/node/ext'],
+  ['node like a check', '/catalog/nodes'],
   ['output', 'nearest.query, without a token'],
   ['status', '/query/nearest/execute'],
   ['removal', 'nearest.query'],
@@ -305,7 +309,7 @@ test.each([
     const after = await answers();
     const ofNode = change === 'address' || change === 'lost node';
     if (change === 'nothing') return expect(after).toEqual(before);
-    if (['metadata', 'passing check', 'output', 'warning'].includes(change))
+    if (['metadata', 'passing check', 'output', 'warning', 'node like a check', 'service in capitals'].includes(change))
       return expect(after).toMatchObject({ query: both, executed: both, node: OLD, reverse: 1 });
     const kept = { address: `${NEW},${SPARE}`, port: both }[change] ?? SPARE;
     expect(after).toMatchObject({ query: kept, executed: change === 'port' ? `${OLD}:9,${SPARE}` : kept });
