@@ -109,7 +109,12 @@ export class SimAgent implements Agent {
     const { disk } = this.machine;
     const { isReadOnly } = disk;
     disk.isReadOnly = false;
-    for (const [path, text] of Object.entries({ ...this.files, [this.configFile]: JSON.stringify(this.settings) }))
+    const known = (key: string, value: unknown): unknown =>
+      started.launch.unknownKeys?.includes(key) ? undefined : value;
+    for (const [path, text] of Object.entries({
+      ...this.files,
+      [this.configFile]: JSON.stringify(this.settings, known),
+    }))
       started.require<typeof Files>('node:fs').writeFileSync(path, text);
     disk.isReadOnly = isReadOnly;
   }

@@ -228,7 +228,7 @@ export class Cluster extends Deployment<SimAgent> {
       ? new DividedAgent(machine, isServer, settings, address)
       : new SimAgent(machine, isServer, settings);
     agent.launch = () => ({
-      checkout: this.rollout.nextCheckout(agent.name),
+      ...this.rollout.nextBuild(agent.name),
       chooseSize: this.sizes.choose,
       program: this.timeline,
     });

@@ -1,6 +1,6 @@
 import { join } from 'node:path';
 import type * as Model from '@tribune/model';
-import { OWN_CHECKOUT, type SimProcess } from '../machine/process';
+import { OWN_CHECKOUT, type Launch, type SimProcess } from '../machine/process';
 import type { Timeline } from '../machine/timeline';
 
 /** Each is the directory of a built checkout. */
@@ -54,7 +54,15 @@ export class Rollout {
     return !!previous && (require(join(previous, 'package.json')) as { readonly version: string }).version === version;
   }
 
-  nextCheckout(agent: string): string {
+  nextBuild(agent: string): Pick<Launch, 'checkout' | 'unknownKeys'> {
+    const checkout = this.nextCheckout(agent);
+    return {
+      checkout,
+      unknownKeys: checkout === this.builds.previous && this.beginsOn('0.6.0') ? ['allow_unencrypted'] : [],
+    };
+  }
+
+  private nextCheckout(agent: string): string {
     const [current, { previous }] = [this.currentCheckout, this.builds];
     if (!previous || this.upgraded.has(agent)) return current;
     return this.target === 'either'

@@ -15,6 +15,8 @@ export const OWN_CHECKOUT = resolvePath(__dirname, '../../../..');
 
 /** What a process is started with. */
 export interface Launch {
+  /** Its build does not know these configuration keys yet. */
+  readonly unknownKeys?: readonly string[];
   /** The built checkout that has its code. */
   readonly checkout: string;
   readonly args?: readonly string[];
