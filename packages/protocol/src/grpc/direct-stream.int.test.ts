@@ -135,6 +135,20 @@ it('tells the server when the call is cancelled, and drops what it writes then',
   expect(served.write(Buffer.from('y'))).toBe(false);
 });
 
+it('releases the stream of a call that is cancelled with unread messages, after the server has ended it', async () => {
+  const { call, served } = await open();
+  const stream = call.call.call.child.underlyingCalls.at(-1).call.child.http2Stream;
+  call.end();
+  served.write(Buffer.alloc(20_000));
+  await once(stream, 'pause');
+  for (const message of numbered(4, 5_000)) served.write(message);
+  served.end();
+  while (!stream.closed) await pause(5);
+  call.cancel();
+  await once(stream, 'close');
+  expect(stream.destroyed).toBe(true);
+});
+
 it.each<[string, Parameters<typeof open>[0]]>([
   ['a client that compresses', { channel: { 'grpc.default_compression_algorithm': compressionAlgorithms.gzip } }],
   ['an interceptor', { server: { interceptors: [(_, call) => new ServerInterceptingCall(call)] } }],

@@ -109,7 +109,8 @@ export function callDirectly<Response>(
     if (!attempt?.call.child) return;
     const { http2Stream: stream, decoder } = attempt.call.child;
     const end = { call, stream, codec: call as unknown as Codec, fail };
-    call.once('status', () => stream.removeAllListeners('data'));
+    // Node keeps a stream until it has been read to its end, and the last messages can have paused it again.
+    call.once('status', () => stream.removeAllListeners('data').resume());
     if (isAmidMessages(attempt.call.child)) new ReadAhead(call, stream).takeSingly();
     else readDirectly(end, decoder.maxReadMessageLength);
     if ('write' in call)

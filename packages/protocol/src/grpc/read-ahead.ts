@@ -29,7 +29,7 @@ export const countReadAhead = (call: Readable, count: Count): void => ofCalls.ge
 /** Bounds by their size the messages that a call receives before its reader asks. The call itself would take 16 of any size. */
 export class ReadAhead {
   private readonly messagesMax: number;
-  /** The unread messages have these sizes. Those that the reader has taken are removed when it asks for more. */
+  /** The unread messages have these sizes. Those that the reader has taken are removed with the next one. */
   private readonly sizes: number[] = [];
   private bytes = 0;
 
@@ -41,11 +41,6 @@ export class ReadAhead {
   ) {
     this.messagesMax = call.readableHighWaterMark;
     ofCalls.set(call, this);
-    const read = call._read.bind(call);
-    call._read = (size) => {
-      this.forgetTaken();
-      read(size);
-    };
   }
 
   /** This is for a call whose messages grpc-js reads, so that their sizes are not known. */
@@ -60,7 +55,7 @@ export class ReadAhead {
   /** Returns false if the call is full, as its own `push` does. */
   push(message: unknown, bytes: number): boolean {
     const { call } = this;
-    this.forgetTaken();
+    while (this.sizes.length > call.readableLength) this.bytes -= this.sizes.shift()!;
     this.sizes.push(bytes);
     this.bytes += bytes;
     limitBuffer(call, '_readableState', BYTES_MAX.isExceededBy(this.bytes) ? 1 : this.messagesMax);
@@ -69,9 +64,5 @@ export class ReadAhead {
 
   count(count: Count): void {
     count(this.bytes + this.stream.readableLength + this.partialBytes());
-  }
-
-  private forgetTaken(): void {
-    while (this.sizes.length > this.call.readableLength) this.bytes -= this.sizes.shift()!;
   }
 }
