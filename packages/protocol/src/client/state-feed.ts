@@ -89,6 +89,8 @@ export class GrpcFeedStream implements FeedStream {
       throw error;
     } finally {
       this.release();
+      // A reader that has left the loop can no longer end the call by its signal.
+      this.call.cancel();
     }
     if (this.closed) return;
     this.ports.link.failed(this.server);

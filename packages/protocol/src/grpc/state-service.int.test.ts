@@ -103,8 +103,10 @@ it.each([
   ['with its first event', false],
 ])('the first requests of a feed arrive in two parts at a server that sends its headers %s', async (_, isEarly) => {
   const parts: number[][] = [];
+  const cancelled = Promise.withResolvers();
   const feed = (call: any): void => {
     serveDirectly(call);
+    call.on('cancelled', cancelled.resolve);
     if (isEarly) call.sendMetadata(new Metadata());
     call.call.stream.prependListener('data', () => parts.push([]));
     call.on('data', (request: any) => {
@@ -119,7 +121,9 @@ it.each([
   const client = connectState({ security: 'plain', servers: () => [`127.0.0.1:${grpc.port}`], ...ports });
   const stream = client.feed(new AbortController().signal);
   for (const id of [1, 2, 3, 4]) stream.send({ kind: 'unsubscribe', id });
-  for await (const event of stream) if (event.id === 4) stream.close();
+  for await (const event of stream) if (event.id === 4) break;
+  // A reader that leaves its loop ends the call.
+  await cancelled.promise;
   expect(parts).toEqual([[1], [2, 3, 4]]);
   client.close();
   await grpc.stop();
