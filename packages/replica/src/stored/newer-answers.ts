@@ -19,7 +19,7 @@ type Rows = StoredTopic & StoredEntry;
 
 /**
  * Keeps stored answers from going back in time. Each has its own age, and several can show the same node or instance. Older rows take
- * over what newer rows show. Any other answer that contradicts a newer one is withheld.
+ * over what newer rows show. Any other answer that contradicts a newer one is revised if its question says how, or else withheld.
  */
 export class NewerAnswers {
   private readonly judged = new BoundedMap<string, { readonly value: unknown }>({
