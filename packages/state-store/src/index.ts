@@ -116,6 +116,7 @@ export { hasExpiredLease } from './commands/expired-lease';
 export { maxIndex, serviceIndex } from './queries/indexed';
 export { instanceTest, serviceWatch } from './queries/catalog';
 export { protectedServices } from './protection/incident';
+export { thresholdNamed } from './protection/thresholds';
 export { overrideFrom, overrideOf, overrideRows, overridesOn, registeredCheck } from './queries/overrides';
 export { coordinates, entries, latestEntryIndex, nodeSessions, session, sessions, setting } from './queries/records';
 

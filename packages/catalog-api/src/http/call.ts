@@ -49,6 +49,8 @@ const TRANSPORT_PARAMETERS: ReadonlySet<string> = new Set([
   ...['wait', 'index', 'dc', 'token', 'pretty'],
 ]);
 
+const NO_HEADERS: readonly string[] = [];
+
 const KIND_IN_PATH = /^\/v1\/config\/([^/]+)/;
 
 /** What the dispatcher has decoded of a request. */
@@ -91,6 +93,8 @@ export class Call implements Operation<Reply>, Demand {
   isOverdue = false;
   /** The topics of the handler's cached query, once it has one. */
   topics: readonly Topic[] | undefined;
+  /** An agent stores these with the response, and does not send them to its client. */
+  agentHeaders: readonly string[] = NO_HEADERS;
   private aborter: AbortController | undefined;
   private ownSubject: string | undefined;
   private ownTenant: Tenant | undefined;

@@ -21,9 +21,14 @@ const parsed = (body: Buffer, isGzipped: boolean): unknown =>
   JSON.parse((isGzipped ? gunzipSync(body, { maxOutputLength: COMPARED_BYTES_MAX }) : body).toString());
 
 /** Brings the result of a prepared query up to date. */
-export function revisedResult(body: Buffer, isGzipped: boolean, layout: JsonLayout, changesOf: ChangesOf): Buffer {
+export function revisedResult(
+  body: Buffer,
+  isGzipped: boolean,
+  layout: JsonLayout,
+  changesOf: (items: Parameters<ChangesOf>[0]) => ReturnType<ChangesOf>,
+): Buffer | undefined {
   const result = parsed(body, isGzipped) as Executed;
-  const Nodes = changesOf(result.Nodes.map((one) => rowsIn(one))).flatMap((changes, at) => {
+  const Nodes = changesOf(result.Nodes.map((one) => rowsIn(one)))?.flatMap((changes, at) => {
     if (!changes) return [];
     const [{ Node, Service, Checks }, [node, service, ...checks]] = [result.Nodes[at]!, changes];
     const tags = service?.tags ? { ServiceTags: service.tags } : {};
@@ -32,10 +37,12 @@ export function revisedResult(body: Buffer, isGzipped: boolean, layout: JsonLayo
       Service: changed(Service, service),
       Checks:
         Checks &&
-        Checks.map((check, place) => ({ ...changed(check, checks[place]), ...(check['ServiceID'] ? tags : {}) })),
+        Checks.flatMap((check, place) =>
+          checks[place]?.status === '' ? [] : { ...changed(check, checks[place]), ...(check['ServiceID'] ? tags : {}) },
+        ),
     };
   });
-  return Buffer.from(encodeJson({ ...result, Nodes }, layout));
+  return Nodes && Buffer.from(encodeJson({ ...result, Nodes }, layout));
 }
 
 /** The other addresses and ports of what has moved, and the output of a check with a new status, are not known. */
@@ -64,7 +71,10 @@ function rowsIn(value: unknown, outer?: StoredName): readonly ShownRow[] {
   if (Array.isArray(value)) return value.flatMap((one) => rowsIn(one, outer));
   if (!isObject(value)) return [];
   const { Node, Nodes, Service, Checks, Services } = value;
-  if (Nodes !== undefined) return value['Failovers'] === 0 && !value['PeerName'] ? rowsIn(Nodes) : [];
+  if (Nodes !== undefined)
+    return value['Failovers'] === 0 && !value['PeerName']
+      ? [{ service: rowsOfRecord(value)[0]!.service }, ...rowsIn(Nodes)]
+      : [];
   if (!isObject(Node)) return rowsOfRecord(value, outer);
   const [own] = rowsOfRecord(Node);
   return [own ?? {}, ...rowsIn([Service, Checks, isObject(Services) ? Object.values(Services) : Services], own?.node)];

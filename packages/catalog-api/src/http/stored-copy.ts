@@ -1,17 +1,18 @@
 /** These functions convert between HTTP and the stored answers of a client agent. The pipeline decides when one is given. */
-import { REVIEWED_BYTES_MAX, type KeptAnswer } from '@tribune/pipeline/forwarding';
+import { CONDITIONS, REVIEWED_BYTES_MAX, type KeptAnswer } from '@tribune/pipeline/forwarding';
 import { encodeJson, parseGoDuration, type JsonLayout } from '@tribune/http-api';
 import { keyOf, type Stored } from '@tribune/pipeline';
 import { ownedBuffer } from '@tribune/platform';
 import {
   isDiscoveryTopic,
+  markAbroad,
   type ChangesOf,
   type Question,
   type ServerResult,
   type ShownRow,
   type StoredAnswers,
 } from '@tribune/replica';
-import { inPartition } from '@tribune/tenancy';
+import { inPartition, qualify } from '@tribune/tenancy';
 import { acceptedAgeS } from './cache-control';
 import type { Call } from './call';
 import { acceptsGzip } from './gzip';
@@ -29,6 +30,7 @@ const HIDE_NOTHING: ReadonlySet<string> = new Set([
   'partition',
   'near',
 ]);
+const OF_SUBJECT = /^\/v1\/(?:catalog|health)\/(?:(node|node-services)|service|checks|connect)\/$/;
 /** A body of this length is `null`, or an empty list or map. */
 const EMPTY_BYTES_MAX = 'null\n'.length;
 
@@ -49,6 +51,14 @@ function listingOf(call: Call): Question['listing'] {
     };
   const topic = topics.find(({ kind }) => kind === 'service');
   return topic && { topic };
+}
+
+function abroadOf({ route, tail, tenant, datacenter, query }: Call): Question['abroad'] {
+  const [isOfSubject, isOfNode] = OF_SUBJECT.exec(route) ?? [];
+  if (!isOfSubject || query.has('peer')) return undefined;
+  return isOfNode
+    ? markAbroad(datacenter, { kind: 'node', node: inPartition(tenant.partition, tail) })
+    : markAbroad(datacenter, { kind: 'service', service: qualify(tenant, tail) });
 }
 
 function showsOf(call: Call): Question['shows'] {
@@ -80,6 +90,7 @@ export function questionOf(call: Call): Question | undefined {
     ),
     isDiscovery: isDiscovery(call),
     topics: (call.reach.isDiscovery && call.topics?.filter(isDiscoveryTopic)) || [],
+    abroad: call.isOfThisDatacenter ? undefined : abroadOf(call),
     ageMsMax: acceptsOld ? Math.min(acceptedAgeS(call) * 1000, maxStaleMs) : undefined,
     isCached,
     isBlocking: Number(query.get('index')) > 0 && !call.hasWaited,
@@ -131,7 +142,7 @@ export function keepResponse(
 }
 
 /** Stores a response that this agent has computed. */
-export function keepOwnResponse(stored: StoredAnswers, question: Question, reply: Reply, { layout }: Call): void {
+export function keepOwnResponse(stored: StoredAnswers, question: Question, reply: Reply, call: Call): void {
   const { status, headers, body } = reply;
   // No server confirms it now, but it still outdates the stored one.
   if (stored.outage.isSuspected)
@@ -139,9 +150,9 @@ export function keepOwnResponse(stored: StoredAnswers, question: Question, reply
   // The result of a prepared query only replaces a stored one, and is not encoded in vain.
   if (body.kind === 'json' && !question.isCached && !stored.hasResponse(question)) return;
   const text =
-    body.kind === 'shared' ? body.bytes.bytes : body.kind === 'json' ? encodeJson(body.value, layout) : undefined;
+    body.kind === 'shared' ? body.bytes.bytes : body.kind === 'json' ? encodeJson(body.value, call.layout) : undefined;
   const bytes = text !== undefined && encodedLength(reply) <= REVIEWED_BYTES_MAX ? Buffer.from(text) : undefined;
-  const rawHeaders = [...headers, 'Content-Length', String(bytes?.length)];
+  const rawHeaders = [...headers, ...call.agentHeaders, 'Content-Length', String(bytes?.length)];
   keepResponse(stored, question, stored.revision, { statusCode: status, rawHeaders }, bytes);
 }
 
@@ -151,10 +162,14 @@ const codecOf = (head: KeptAnswer['head'], body: Buffer, isGzipped: boolean, isO
   rows: isOfCatalog ? (): readonly ShownRow[] => rowsOfBody(body, isGzipped) : undefined,
 });
 
-function revisedResponse(text: string, layout: JsonLayout, changesOf: ChangesOf): string {
+function revisedResponse(text: string, layout: JsonLayout, changesOf: ChangesOf): string | undefined {
   const [head, encoded] = JSON.parse(text) as [KeptAnswer['head'], string];
   const isGzipped = headerIn(head.rawHeaders, 'content-encoding') === 'gzip';
-  const body = revisedResult(Buffer.from(encoded, 'base64'), isGzipped, layout, changesOf);
+  const conditions = headerIn(head.rawHeaders, CONDITIONS) ?? '';
+  const body = revisedResult(Buffer.from(encoded, 'base64'), isGzipped, layout, (items) =>
+    changesOf(items, conditions),
+  );
+  if (!body) return undefined;
   const rawHeaders = [...without(head.rawHeaders, OF_BODY), 'Content-Length', String(body.length)];
   return codecOf({ ...head, rawHeaders }, body, false, false).encode();
 }

@@ -1,10 +1,13 @@
-import { INSTANCE_IDS, type CatalogApi, type ReadOptions } from '@tribune/protocol';
-import type { StoredAnswers } from '@tribune/replica';
+import { INSTANCE_IDS, type CatalogApi, type ReadOptions, type Topic } from '@tribune/protocol';
+import { markAbroad, type Question, type StoredAnswers } from '@tribune/replica';
 import { serviceHealth } from '@tribune/state-store';
-import { ADDRESSES, INSTANCES, NODES, resultOfQuery, rowsOf } from './stored-lists';
+import { ADDRESSES, instancesOf, NODES, resultOfQuery, rowsOf } from './stored-lists';
 import { StoredSource, type Asked } from './stored-source';
 
 type Where = ReadOptions & { readonly datacenter?: string; readonly peer?: string; readonly samenessGroup?: string };
+
+const placed = (topic: Topic, datacenter: string | undefined): Pick<Question, 'topics' | 'abroad'> =>
+  datacenter ? { topics: [], abroad: markAbroad(datacenter, topic) } : { topics: [topic] };
 
 /** The catalog for a client agent's DNS. While no server responds, it gives the stored answers, and fails at once without one. */
 export function storedCatalog(catalog: CatalogApi, token: () => string, stored: StoredAnswers | undefined): CatalogApi {
@@ -17,11 +20,10 @@ export function storedCatalog(catalog: CatalogApi, token: () => string, stored: 
   const methods: Partial<CatalogApi> = {
     watch(service, options, signal) {
       const { connect = false, datacenter } = options;
-      const topic = datacenter ? undefined : ({ kind: 'service', service } as const);
+      const topic = { kind: 'service', service } as const;
       return source.watch(options, signal, {
         name: JSON.stringify(['watch', service, connect, datacenter]),
-        topic,
-        question: topic && !connect ? { listing: { topic } } : undefined,
+        question: { ...placed(topic, datacenter), listing: datacenter || connect ? undefined : { topic } },
         itemsOf: (tables) => serviceHealth(tables, service, { connect }).value,
         open: (from, until) => catalog.watch(service, { ...options, ...from }, until),
         rowsOf,
@@ -33,8 +35,7 @@ export function storedCatalog(catalog: CatalogApi, token: () => string, stored: 
       if (node === undefined) return catalog.watchNodes(options, signal);
       return source.watch(options, signal, {
         name: JSON.stringify(['watchNodes', node, datacenter]),
-        topic: datacenter ? undefined : { kind: 'node', node },
-        question: { shows: 'nodes' },
+        question: { ...placed({ kind: 'node', node }, datacenter), shows: 'nodes' },
         itemsOf: ({ nodes }) => [nodes.get(node) ?? []].flat(),
         open: (from, until) => catalog.watchNodes({ ...options, ...from }, until),
         rowsOf: (item) => [item],
@@ -48,7 +49,7 @@ export function storedCatalog(catalog: CatalogApi, token: () => string, stored: 
       return ask('executeQuery', shared, () => catalog.executeQuery(query), resultOfQuery(query));
     },
     instances: (query) =>
-      ask('instances', query, () => catalog.instances(query), query.address ? ADDRESSES : INSTANCES),
+      ask('instances', query, () => catalog.instances(query), query.address ? ADDRESSES : instancesOf(query)),
     listNodes: (query) => ask('listNodes', query, () => catalog.listNodes(query), NODES),
     listDatacenters: () => source.ask(['listDatacenters'], () => catalog.listDatacenters()),
     virtualAddress: (...name) => source.ask(['virtualAddress', name], () => catalog.virtualAddress(...name)),

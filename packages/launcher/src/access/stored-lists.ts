@@ -1,12 +1,14 @@
 // DNS needs only some items of these results, so a stored one takes over newer values, and loses the items that are gone.
 import type { CheckServiceNode, Node } from '@tribune/model';
-import type { QueryExecution, QueryResponse, Revisioned } from '@tribune/protocol';
-import type { ChangesOf, Question, RowChange, ShownRow } from '@tribune/replica';
+import type { InstancesQuery, QueryExecution, QueryResponse, Revisioned } from '@tribune/protocol';
+import { encodeConditions, type ChangesOf, type Question, type RowChange, type ShownRow } from '@tribune/replica';
+import { inDefaultTenant } from '@tribune/tenancy';
 import type { Asked } from './stored-source';
 
 interface Items<Item> {
   readonly shows: Question['shows'];
   readonly rowsOf: (item: Item) => readonly ShownRow[];
+  readonly conditionsOf?: (given: readonly Item[]) => string;
   /** Returns undefined if the item no longer belongs to the result. */
   readonly changed: (item: Item, changes: readonly RowChange[]) => Item | undefined;
 }
@@ -29,25 +31,32 @@ const HEALTHY: Items<CheckServiceNode> = {
   changed: (item, [node, service, ...checks]) => ({
     node: changed(item.node, node),
     service: changed(item.service, service),
-    checks: item.checks.map((check, at) => changed(check, checks[at])),
+    checks: item.checks.map((check, at) => changed(check, checks[at])).filter(({ status }) => status),
   }),
 };
 
-const revised = <Item>(items: Items<Item>, given: readonly Item[], changesOf: ChangesOf): readonly Item[] =>
-  changesOf(given.map(items.rowsOf)).flatMap((changes, at) => (changes && items.changed(given[at]!, changes)) ?? []);
+const revised = <Item>(items: Items<Item>, given: readonly Item[], changesOf: ChangesOf): readonly Item[] | undefined =>
+  changesOf(given.map(items.rowsOf), items.conditionsOf?.(given))?.flatMap(
+    (changes, at) => (changes && items.changed(given[at]!, changes)) ?? [],
+  );
 
 const listOf = <Item>(items: Items<Item>): Asked<Revisioned<readonly Item[]>> => ({
   question: {
     shows: items.shows,
     revise(text, changesOf) {
       const list = JSON.parse(text) as Revisioned<readonly Item[]>;
-      return JSON.stringify({ ...list, value: revised(items, list.value, changesOf) });
+      const value = revised(items, list.value, changesOf);
+      return value && JSON.stringify({ ...list, value });
     },
   },
   shownIn: ({ revision, value }) => ({ revision, rows: () => value.flatMap(items.rowsOf) }),
 });
 
-export const INSTANCES = listOf(HEALTHY);
+export function instancesOf({ passingOnly: onlyPassing = false, tags = [] }: InstancesQuery) {
+  const demands = { onlyPassing, tags, ignoredChecks: [], isProtected: false, findsOthers: true };
+  return listOf({ ...HEALTHY, conditionsOf: (given) => encodeConditions(demands, given) });
+}
+
 export const NODES = listOf<Node>({
   shows: 'nodes',
   rowsOf: (node) => [node],
@@ -63,8 +72,8 @@ export const ADDRESSES = listOf<CheckServiceNode>({
 
 const reviseQuery: Question['revise'] = (text, changesOf) => {
   const { value, ...response } = JSON.parse(text) as QueryResponse;
-  const instances = revised(HEALTHY, value!.instances, changesOf);
-  return JSON.stringify({ ...response, value: { ...value, instances } });
+  const instances = revised({ ...HEALTHY, conditionsOf: () => value!.conditions ?? '' }, value!.instances, changesOf);
+  return instances && JSON.stringify({ ...response, value: { ...value, instances } });
 };
 
 export function resultOfQuery({ query: name, limit, connect }: QueryExecution): Asked<QueryResponse> {
@@ -73,7 +82,11 @@ export function resultOfQuery({ query: name, limit, connect }: QueryExecution): 
     question: { shows: 'selection', query, revise: reviseQuery },
     shownIn: ({ revision, value, isFiltered }) =>
       value?.datacenter && value.failovers === 0
-        ? { revision, rows: () => value.instances.flatMap(rowsOf), isWhole: !isFiltered }
+        ? {
+            revision,
+            rows: () => [{ service: inDefaultTenant(value.service) }, ...value.instances.flatMap(rowsOf)],
+            isWhole: !isFiltered,
+          }
         : undefined,
   };
 }

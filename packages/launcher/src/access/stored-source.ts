@@ -4,7 +4,6 @@ import {
   ApiError,
   WatchedItems,
   type ItemsDescription,
-  type Topic,
   type Watch,
   type WatchEvent,
   type WatchOptions,
@@ -30,9 +29,7 @@ const RECHECK_MS = 30_000;
 const INTERRUPTED = new Error('the watch begins again');
 
 interface Watched<Item, Key> extends ItemsDescription<Item, Key> {
-  /** The topic of this datacenter that has the items. */
-  readonly topic: Topic | undefined;
-  readonly question?: Pick<Question, 'shows' | 'listing'> | undefined;
+  readonly question: Pick<Question, 'topics' | 'abroad' | 'shows' | 'listing'>;
   readonly itemsOf: (tables: ReadTables) => readonly Item[];
   readonly rowsOf: (item: Item) => readonly (ShownRow & { readonly modifyIndex: number })[];
 }
@@ -67,7 +64,7 @@ export class StoredSource {
   async ask<T>(request: readonly unknown[], send: () => Promise<T>, asked: Asked<T> = {}): Promise<T> {
     const { stored } = this;
     const { rule } = stored;
-    const question = { ...this.questionOf(JSON.stringify(request), undefined), ...asked.question };
+    const question = { ...this.questionOf(JSON.stringify(request)), ...asked.question };
     const parsed = ({ value }: Recalled): T => JSON.parse(value as string) as T;
     const first = rule.isInDoubt ? await this.choose<never>(question, () => undefined) : undefined;
     if (first) return parsed(first);
@@ -96,7 +93,7 @@ export class StoredSource {
     watched: Watched<Item, Key>,
   ): Watch<WatchEvent<Item, Key>> {
     const { stored } = this;
-    const question = { ...this.questionOf(watched.name, watched.topic), ...watched.question };
+    const question = { ...this.questionOf(watched.name), ...watched.question };
     const interruption = new AbortController();
     const interrupt = (): void => interruption.abort(INTERRUPTED);
     const attempt = { watched, question, signal: interruption.signal };
@@ -105,7 +102,7 @@ export class StoredSource {
     const unfollow = stored.follow(interrupt);
     try {
       // The gateway takes another datacenter for lost unless each watch of it gets an event.
-      const keeps = watched.topic !== undefined && Boolean(from.fromRevision) && from.history !== HISTORY;
+      const keeps = !question.abroad && Boolean(from.fromRevision) && from.history !== HISTORY;
       yield* this.attempt(attempt, keeps);
     } catch (error) {
       // After any other error, the caller would keep a stored answer that has expired.
@@ -135,9 +132,8 @@ export class StoredSource {
     await rule.stays(question, Math.min(chosen === KEPT ? Infinity : chosen.validMs, RECHECK_MS), signal);
   }
 
-  private questionOf(request: string, topic: Topic | undefined): Question {
-    const topics = topic ? [topic] : [];
-    return { secret: this.token(), request, isDiscovery: true, topics, ageMsMax: Infinity, takesRows: true };
+  private questionOf(request: string): Question {
+    return { secret: this.token(), request, isDiscovery: true, topics: [], ageMsMax: Infinity, takesRows: true };
   }
 
   /** A refusal is final, so that the gateway drops what it has. */
@@ -166,11 +162,12 @@ export class StoredSource {
           items = new WatchedItems(watched, () => undefined);
         items?.apply(event);
         if (items && !event.missingPermission) stored.noteListing(question, event.revision, true);
-        if (items && (recording || !items.isEmpty || stored.peek(question))) {
-          stored.noteGiven(question, this.indexOf(event, attempt), true);
+        const isStored = items !== undefined && Boolean(recording || !items.isEmpty || stored.peek(question));
+        if (isStored || question.abroad) stored.noteGiven(question, this.indexOf(event, attempt), isStored);
+        if (isStored) {
           recording ??= stored.record(question, {
             encode: () => JSON.stringify(items!.current()),
-            rows: watched.topic && (() => items!.current().flatMap(watched.rowsOf)),
+            rows: question.abroad ? undefined : () => items!.current().flatMap(watched.rowsOf),
             revision: 0,
           });
           recording?.changed(event.revision);
@@ -187,8 +184,11 @@ export class StoredSource {
     if (event.kind !== 'snapshot') return event.upserts.length + event.removals.length > 0 ? event.revision : 0;
     const rows = event.items.flatMap(watched.rowsOf);
     const before = this.stored.peek(question);
-    const hasLostRows = before && snapshotOf(before, watched).items.flatMap(watched.rowsOf).length > rows.length;
-    return hasLostRows ? event.revision : rows.reduce((last, { modifyIndex }) => Math.max(last, modifyIndex), 0);
+    // No listing tells what another datacenter has removed.
+    const mayHaveLostRows = before
+      ? snapshotOf(before, watched).items.flatMap(watched.rowsOf).length > rows.length
+      : question.abroad !== undefined;
+    return mayHaveLostRows ? event.revision : rows.reduce((last, { modifyIndex }) => Math.max(last, modifyIndex), 0);
   }
 }
 

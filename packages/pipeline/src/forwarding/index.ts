@@ -7,7 +7,14 @@ export { askJson } from './ask-json';
 export { clientAddress, relayedSender, senderHeaders } from './origin';
 export { OtherServers } from './other-servers';
 export type { Asker, PassedAnswer, PassedCall } from './passed-call';
-export { DATACENTERS_MAX, FROM_DATACENTER, passedBy, RequestRelay, type RelayedRequest } from './request-relay';
+export {
+  CONDITIONS,
+  DATACENTERS_MAX,
+  FROM_DATACENTER,
+  passedBy,
+  RequestRelay,
+  type RelayedRequest,
+} from './request-relay';
 export { tokenAbroad } from './token-abroad';
 export { withWanAddresses } from './wan-addresses';
 export { connectionLost, isRepeatable } from './ask-server';

@@ -70,11 +70,14 @@ export const passedBy = ({ headers }: Pick<IncomingMessage, 'headers'>, own: str
 /** A request can name another datacenter first, which then passes it on to the primary. */
 export const DATACENTERS_MAX = 2;
 
+/** A server sends an agent the conditions of a prepared query's result in this header. */
+export const CONDITIONS = 'x-tribune-conditions';
+
 /** They belong to one connection, or are for this agent only. The token has its own header. */
 const NOT_PASSED_ON = new Set([
   ...['connection', 'keep-alive', 'proxy-connection', 'te', 'trailer', 'transfer-encoding', 'upgrade', 'expect'],
   ...['origin', 'x-consul-token', 'authorization', 'x-tribune-agent', 'x-tribune-client', FROM_DATACENTER],
-  KEY_LIMITS_HEADER,
+  ...[KEY_LIMITS_HEADER, CONDITIONS],
 ]);
 
 /**

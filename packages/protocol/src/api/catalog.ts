@@ -123,6 +123,8 @@ export interface QueryResult {
   readonly failovers: number;
   /** The same instances are selected until the prepared queries or the service change after this index. */
   readonly selectionIndex?: number;
+  /** It tells a client agent which changes of these instances its stored result outlasts. */
+  readonly conditions?: string;
 }
 
 export interface QueryResponse extends Revisioned<QueryResult | undefined> {

@@ -266,6 +266,7 @@ export const queryResultToWire = (
   datacenter: result?.datacenter ?? '',
   failovers: result?.failovers ?? 0,
   selectionIndex: result?.selectionIndex,
+  conditions: result?.conditions,
 });
 
 export const queryResultFromWire = (wire: Received<CatalogProto['ExecuteQueryResponse']>): QueryResult | undefined =>
@@ -279,6 +280,7 @@ export const queryResultFromWire = (wire: Received<CatalogProto['ExecuteQueryRes
         datacenter: wire.datacenter,
         failovers: wire.failovers,
         ...(wire.selectionIndex ? { selectionIndex: Number(wire.selectionIndex) } : {}),
+        ...(typeof wire.conditions === 'string' && { conditions: wire.conditions }),
       }
     : undefined;
 

@@ -36,7 +36,7 @@ export class Listings {
     const { entries } = this;
     const news = [...this.pending].filter(
       ([key, { topic, index, secret }]) =>
-        index > Number(entries.get(key)?.text ?? 0) && entries.shows(topic) && this.readsAllNodes(secret),
+        index > entries.indexAt(key) && entries.shows(topic) && this.readsAllNodes(secret),
     );
     for (const [key, { index }] of news) entries.put(key, String(index), this.clock.wallMs());
     this.clear();

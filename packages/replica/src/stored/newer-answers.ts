@@ -43,7 +43,7 @@ export class NewerAnswers {
         checkId ? shows === undefined : !service || shows !== 'nodes',
       );
       const revision = Math.min(...topics.map((topic) => this.revisionOf(topic)));
-      return areNone(this.outdatedIn({ shown: shownBy(rows), revision }, question, true));
+      return areNone(this.outdatedIn({ shown: shownBy(rows, shows), revision }, question, true));
     };
     return tables && this.remembered(`${shows} ${keyOf(topics)}`, 0, isCurrent) ? tables : undefined;
   }
@@ -53,7 +53,7 @@ export class NewerAnswers {
     return this.remembered(key, text.length, () => {
       if (question.topics.length > 0 && this.hasNewerRows(question, shown, revision)) return undefined;
       const outdated = this.outdatedIn({ shown, revision }, question, false);
-      return areNone(outdated) ? text : question.revise?.(text, changesBy(outdated, question.shows === 'selection'));
+      return areNone(outdated) ? text : question.revise?.(text, changesBy(outdated));
     });
   }
 
@@ -122,7 +122,7 @@ export class NewerAnswers {
     const rows = isRows ? [] : ['catalog', ofNode, ofService].map(get);
     return Math.max(
       ...rows.map((entry) => (entry?.shown?.members ? entry.revision! : 0)),
-      ...marks.map((key) => Number(get(key)?.text ?? 0)),
+      ...marks.map((key) => this.entries.indexAt(this.prefix + key)),
     );
   }
 

@@ -11,6 +11,8 @@ export interface Question {
   readonly isDiscovery: boolean;
   /** The discovery topics of this datacenter that the answer is made of, as far as they are known. */
   readonly topics: readonly Topic[];
+  /** It asks another datacenter for the service or node that has this {@link markAbroad mark}. */
+  readonly abroad?: string | undefined;
   /** The caller accepts an old answer up to this age. Without it, the answer is only stored. */
   readonly ageMsMax: number | undefined;
   /** An old answer also replaces any error of a server. */
@@ -26,7 +28,7 @@ export interface Question {
   /** It executes this prepared query of this datacenter, without a limit. */
   readonly query?: string | undefined;
   /** Brings a response up to date that is of use without some of its instances or nodes. */
-  readonly revise?: ((text: string, changesOf: ChangesOf) => string) | undefined;
+  readonly revise?: ((text: string, changesOf: ChangesOf) => string | undefined) | undefined;
   /** The caller can evaluate rows, and filters them by the token. */
   readonly takesRows?: boolean;
   /** It asks for instances, or their proxies, with central configuration. Stored rows cannot answer that, but can outdate its response. */
@@ -36,6 +38,10 @@ export interface Question {
 /** Returns the key of the highest index that the agent has passed on for a topic. No entry from before that index is served. */
 export const markKey = (topic: Topic, list = ''): string =>
   `given/${topicKey(topic)}${topic.kind === 'catalog' ? list : ''}`;
+
+/** Returns the same key for a topic of another datacenter, whose indexes are its own. */
+export const markAbroad = (datacenter: string, topic: Topic): string =>
+  `given/abroad/${datacenter.toLowerCase()}/${topicKey(topic)}`;
 
 /** Returns the key of the highest index of a response that had everything of a topic in a namespace, or in all. */
 export const listingKey = (topic: string, namespace = ''): string => `given/listing/${namespace}/${topic}`;

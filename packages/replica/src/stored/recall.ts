@@ -64,8 +64,8 @@ export class Recall {
     const [found] = [this.rows(question, reader), this.response(question, reader)]
       .filter((one) => one !== undefined)
       .sort((a, b) => b.revision - a.revision || b.confirmedMs - a.confirmedMs);
-    const given = question.topics.map((topic) => Number(this.get(markKey(topic, question.list))?.text ?? 0));
-    if (!found || given.some((index) => index > found.revision)) return undefined;
+    const marks = question.abroad ? [question.abroad] : question.topics.map((topic) => markKey(topic, question.list));
+    if (!found || marks.some((key) => this.parts.entries.indexAt(this.prefix + key) > found.revision)) return undefined;
     const value = found.read();
     if (value === undefined) return undefined;
     const nowMs = this.parts.clock.wallMs();

@@ -1,5 +1,6 @@
 import { BoundedMap, type Clock } from '@tribune/platform';
 import type { TokenTopics } from '../tokens/token-topics';
+import type { Question } from './question';
 import { shownBy, type Shown, type ShownRow } from './shown';
 import { responseKey, tokenKey, type StoredEntries } from './stored-entries';
 
@@ -28,6 +29,8 @@ export interface Recording {
 interface Pending {
   readonly secret: string;
   readonly request: string;
+  readonly abroad: Question['abroad'];
+  readonly shows: Question['shows'];
   readonly response: RecordedResponse;
   readonly isVolatile: boolean;
   /** The permissions with which the token has got it. */
@@ -66,25 +69,32 @@ export class Recordings {
     private readonly parts: RecordingsParts,
   ) {}
 
-  add(secret: string, request: string, response: RecordedResponse): Recording {
+  add({ secret, request, abroad, shows }: Question, response: RecordedResponse): Recording {
     const { permits, clock, follow } = this.parts;
     const terms = permits.hasAcls ? permits.termsOf(secret) : '';
     const isVolatile = response.isVolatile === true && this.pending.get(idOf(secret, request))?.isVolatile !== false;
     const one: Pending = {
       secret,
       request,
+      abroad,
+      shows,
       response,
       isVolatile,
       terms,
       confirmedMs: clock.wallMs(),
-      revision: response.revision,
+      revision: this.revisionOf(abroad, response.revision),
       hasChanged: true,
       hasEnded: false,
     };
     follow(secret);
     this.pending.set(idOf(secret, request), one, RECORDING_BYTES + (response.bytes ?? 0));
     return {
-      changed: (revision) => void Object.assign(one, { revision, hasChanged: true, confirmedMs: clock.wallMs() }),
+      changed: (revision) =>
+        void Object.assign(one, {
+          revision: this.revisionOf(abroad, revision),
+          hasChanged: true,
+          confirmedMs: clock.wallMs(),
+        }),
       end: () => void (one.hasEnded = true),
     };
   }
@@ -114,10 +124,15 @@ export class Recordings {
       if (!one.hasEnded) {
         this.parts.follow(one.secret);
         one.confirmedMs = Math.max(one.confirmedMs, heardMs);
-        one.revision = Math.max(one.revision, revision);
+        one.revision = Math.max(one.revision, this.revisionOf(one.abroad, revision));
       } else this.pending.delete(id);
       yield this.copy(one);
     }
+  }
+
+  /** What another datacenter sends now is as new as all that it has sent about the subject. */
+  private revisionOf(abroad: Question['abroad'], own: number): number {
+    return abroad ? this.entries.indexAt(abroad) : own;
   }
 
   private keyOf(secret: string, request: string): string {
@@ -132,7 +147,7 @@ export class Recordings {
     const key = (one.key ??= responseKey(secret, one.terms, request));
     const text = hasChanged ? response.encode() : this.entries.get(key)?.text;
     one.hasChanged = false;
-    const show = rows && ((): Shown => ({ ...shownBy(rows()), query }));
+    const show = rows && ((): Shown => ({ ...shownBy(rows(), one.shows), query }));
     if (one.isVolatile && text !== undefined) this.entries.putVolatile(key, text, confirmedMs, revision, show);
     else this.entries.put(key, text, confirmedMs, revision, show);
   }

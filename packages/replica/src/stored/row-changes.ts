@@ -1,29 +1,32 @@
 import type { Contradictions } from './contradictions';
+import { Conditions } from './conditions';
 import { keyOfRow, keyOfValue, type ShownRow } from './shown';
 
-/** The fields of a row that have changed. */
+/** The fields of a row that have changed. A check that is gone has an empty status. */
 export type RowChange = Pick<ShownRow, 'address' | 'port' | 'tags' | 'status'>;
 
-/** Takes the rows of each instance or node in a response. Returns the change of each row, or undefined for an item that must go. */
-export type ChangesOf = (items: readonly (readonly ShownRow[])[]) => readonly (readonly RowChange[] | undefined)[];
-
 /**
- * Brings a response up to date. A selection loses the instances that have turned critical. Its query's definition is not known, but may
- * demand a tag that all instances had, so those that have lost one go, too, unless that leaves none.
+ * Takes the rows of each instance or node in a response, and the conditions by which they were selected. Returns the change of each row,
+ * or undefined for an item that must go. Returns no list if none is left, and others may have taken their place.
  */
+export type ChangesOf = (
+  items: readonly (readonly ShownRow[])[],
+  conditions?: string,
+) => readonly (readonly RowChange[] | undefined)[] | undefined;
+
+/** Brings a response up to date. */
 export const changesBy =
-  ({ values, members }: Contradictions, isSelection: boolean): ChangesOf =>
-  (items) => {
+  ({ values, members }: Contradictions): ChangesOf =>
+  (items, encoded) => {
+    const conditions = encoded === undefined ? undefined : new Conditions(encoded);
     const left = items.map((rows) => {
       const changes = rows.map((row) => changeOf(row, values.get(keyOfValue(row))));
-      const hasFailed = isSelection && changes.some(({ status }) => status === 'critical');
-      return hasFailed || rows.some((row) => members.has(keyOfRow(row))) ? undefined : changes;
+      const stays = (row: ShownRow, at: number): boolean =>
+        !members.has(keyOfRow(row)) && conditions?.allow(row, changes[at]!) !== false;
+      return rows.every(stays) ? changes : undefined;
     });
-    const [first = [], ...others] = items.map((rows) => rows.flatMap(({ tags }) => tags ?? []));
-    const demanded = first.filter((tag) => isSelection && others.every((tags) => tags.includes(tag)));
-    const hasTags = ({ tags }: RowChange): boolean => !tags || demanded.every((tag) => tags.includes(tag));
-    const tagged = left.map((changes) => (changes?.every(hasTags) ? changes : undefined));
-    return tagged.some(Boolean) ? tagged : left;
+    if (!conditions || left.some(Boolean)) return left;
+    return conditions.areAll && members.isSubsetOf(new Set(items.flat().map(keyOfRow))) ? left : undefined;
   };
 
 function changeOf({ service, checkId }: ShownRow, value: string | undefined): RowChange {

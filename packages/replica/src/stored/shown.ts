@@ -1,5 +1,6 @@
 import type { Topic } from '@tribune/protocol';
 import type { StoredName } from '@tribune/tenancy';
+import type { Question } from './question';
 
 /** The fields of a node, an instance or a check by which answers about different subjects are compared. */
 export interface ShownRow {
@@ -20,10 +21,14 @@ export interface ShownRow {
 /** A node, whose id and service are empty, or an instance. The indexes are those of its creation and of its newest critical check. */
 export type Member = readonly [node: string, id: string, service: string, createIndex: number, failingIndex: number];
 
+type Value = readonly [key: string, value: string, member?: string];
+
 /** What a stored answer says about things that other answers show, too. */
 export interface Shown {
-  /** The address of each node, the address, port and tags of each instance, and the status of each check. */
-  readonly nodes: readonly (readonly [key: string, value: string])[];
+  /** The address of each node, the address, port and tags of each instance, and the status and the member of each check. */
+  readonly nodes: readonly Value[];
+  /** It has all checks of each node and instance whose own row it has. */
+  readonly hasChecks?: boolean;
   /** The services that it has instances of. */
   readonly services: readonly StoredName[];
   readonly members?: readonly Member[];
@@ -43,8 +48,8 @@ export const keyOfRow = (row: ShownRow): string => keyOfMember(memberOf(row));
 export const keyOfValue = ({ node, id, service, checkId, serviceName = '' }: ShownRow): string =>
   JSON.stringify(service ? [node, service, id] : checkId ? [node, serviceName, '', checkId] : [node]);
 
-export function shownBy(rows: Iterable<ShownRow>): Shown {
-  const [nodes, services, members] = [new Map<string, string>(), new Set<StoredName>(), new Map<string, Member>()];
+export function shownBy(rows: Iterable<ShownRow>, shows?: Question['shows']): Shown {
+  const [nodes, services, members] = [new Map<string, Value>(), new Set<StoredName>(), new Map<string, Member>()];
   for (const row of rows) {
     const { node, address, service, checkId, status } = row;
     if (service) services.add(service);
@@ -52,9 +57,11 @@ export function shownBy(rows: Iterable<ShownRow>): Shown {
     const key = keyOfRow(row);
     members.set(key, memberOf(row, members.get(key)));
     const value = service ? JSON.stringify([address ?? '', row.port ?? 0, row.tags ?? []]) : checkId ? status : address;
-    if (value !== undefined) nodes.set(keyOfValue(row), value);
+    const name = keyOfValue(row);
+    if (value !== undefined) nodes.set(name, checkId ? [name, value, key] : [name, value]);
   }
-  return { nodes: [...nodes], services: [...services], members: [...members.values()] };
+  const hasChecks = shows === undefined || shows === 'selection';
+  return { nodes: [...nodes.values()], services: [...services], members: [...members.values()], hasChecks };
 }
 
 function memberOf(row: ShownRow, known?: Member): Member {

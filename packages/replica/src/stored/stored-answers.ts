@@ -136,8 +136,8 @@ export class StoredAnswers implements Store {
     void this.parts.permits.get(client, undefined, 'cached');
   }
 
-  record({ secret, request }: Question, response: RecordedResponse): Recording | undefined {
-    return this.options.isUnchecked() ? undefined : this.recorder.responses.add(secret, request, response);
+  record(question: Question, response: RecordedResponse): Recording | undefined {
+    return this.options.isUnchecked() ? undefined : this.recorder.responses.add(question, response);
   }
 
   hasResponse({ secret, request }: Question): boolean {
@@ -168,15 +168,17 @@ export class StoredAnswers implements Store {
   }
 
   /** The agent passes on a server's answer with this index, and will give no older one afterwards. */
-  noteGiven({ topics, list }: Question, index: number, isStored: boolean): void {
+  noteGiven({ topics, list, abroad }: Question, index: number, isStored: boolean): void {
     const { entries, parts } = this;
+    const raise = (key: string, given: number, isNeeded: boolean): void => {
+      if (isNeeded || entries.get(key))
+        entries.put(key, String(Math.max(given, entries.indexAt(key))), parts.clock.wallMs());
+    };
+    if (abroad) raise(abroad, index, isStored);
     for (const topic of topics) {
-      const key = markKey(topic, list);
-      const mark = entries.get(key);
-      if (!mark && !isStored && !entries.get(topicKey(topic))) continue;
       // Rows that follow the replica get the same change.
       const given = this.recorder.follows(topic) ? Math.min(index, this.revision) : index;
-      entries.put(key, String(Math.max(given, Number(mark?.text ?? 0))), parts.clock.wallMs());
+      raise(markKey(topic, list), given, isStored || this.hasRows(topic));
     }
   }
 

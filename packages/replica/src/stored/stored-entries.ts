@@ -87,6 +87,11 @@ export class StoredEntries {
     return entry && this.isValid(entry) ? entry : undefined;
   }
 
+  /** Returns the index that a mark records, or 0. */
+  indexAt(key: string): number {
+    return Number(this.get(key)?.text ?? 0);
+  }
+
   /** Lists the answers of one cluster that have a higher revision, by their keys without its prefix. */
   after(revision: number, prefix: string): (readonly [string, StoredEntry])[] {
     const isOfCluster = (key: string): boolean => key.startsWith(FORMER) === (prefix === FORMER);

@@ -1,8 +1,10 @@
 import { Controller, Inject } from '@nestjs/common';
 import { parseGoBool, preparedQuery, quoteGo, type PreparedQuery } from '@tribune/http-api';
+import { Forward } from '@tribune/pipeline';
+import { CONDITIONS } from '@tribune/pipeline/forwarding';
 import { HttpError, serverError } from '@tribune/platform/http-error';
 import { FILTERED } from '../../http/answers/read-access';
-import { Reads, type ReadSpec } from '../../http/answers/reads';
+import { Reads, type Once, type ReadSpec } from '../../http/answers/reads';
 import type { Call } from '../../http/call';
 import { empty, json, type Answering, type Reply } from '../../http/reply';
 import { Serves } from '../../http/route';
@@ -39,9 +41,7 @@ export class PreparedQueryController {
     const { tail } = call;
     if (EXECUTE.test(tail)) {
       const execution = executionOf(call);
-      return this.reads.once(call, (isStale) =>
-        this.queries.execute(tail.replace(EXECUTE, ''), execution, isStale, call, call.hasTenants),
-      );
+      return this.reads.once(call, (isStale) => this.execute(call, execution, isStale));
     }
     if (EXPLAIN.test(tail)) {
       limitOf(call);
@@ -70,6 +70,14 @@ export class PreparedQueryController {
   @Serves('OPTIONS /v1/query/{id}')
   allow(call: Call): Reply {
     return json({}, ['Allow', isRun(call) ? 'OPTIONS,GET' : 'OPTIONS,GET,PUT,DELETE']);
+  }
+
+  private async execute(call: Call, execution: Execution, isStale: boolean): Promise<Once | Forward> {
+    const once = await this.queries.execute(call.tail.replace(EXECUTE, ''), execution, isStale, call, call.hasTenants);
+    if (once instanceof Forward) return once;
+    call.agentHeaders = [CONDITIONS, once.conditions];
+    const isOfAgent = call.agentNode !== this.options.nodeName;
+    return isOfAgent ? { ...once, headers: [...(once.headers ?? []), ...call.agentHeaders] } : once;
   }
 
   private async definition(call: Call): Promise<PreparedQuery> {

@@ -8,8 +8,8 @@ import type { Clock, Logger, Random } from '@tribune/platform';
 import { HttpError, notFound, serverError } from '@tribune/platform/http-error';
 import { instanceWithoutCredentials, PREPARED_QUERY, type CheckServiceNode } from '@tribune/model';
 import type { Topic } from '@tribune/protocol';
-import { EntryWrites, type Requester } from '@tribune/replica';
-import { entries, inTenant, malformedUuid, type ReadTables, type View } from '@tribune/state-store';
+import { encodeConditions, EntryWrites, type Requester } from '@tribune/replica';
+import { entries, inTenant, malformedUuid, thresholdNamed, type ReadTables, type View } from '@tribune/state-store';
 import {
   conflictOf,
   findQuery,
@@ -158,7 +158,7 @@ export class PreparedQueryService {
     isStale: boolean,
     call: ReadingCall,
     hasTenants: boolean,
-  ): Promise<Once | Forward> {
+  ): Promise<(Once & { readonly conditions: string }) | Forward> {
     const executed = await this.run(idOrName, execution, isStale, call);
     if (executed instanceof Forward) return executed;
     if (!executed) throw notFound('Query not found');
@@ -168,6 +168,7 @@ export class PreparedQueryService {
     return {
       index,
       headers: protectionHeaders(instances),
+      conditions: this.conditionsOf(executed),
       isFiltered: executed.isFiltered && isToldOfHidden(await call.caller.grant()),
       value: {
         Service: query.Service.Service,
@@ -179,6 +180,21 @@ export class PreparedQueryService {
         Failovers: failovers,
       },
     };
+  }
+
+  /** Returns what a client agent needs to keep a stored result up to date. */
+  conditionsOf({ query: { Service: service }, instances }: ExecutedQuery): string {
+    const { tables, isPartial } = this.view;
+    const name = serviceOf(service);
+    const demands = {
+      onlyPassing: service.OnlyPassing,
+      tags: service.Tags ?? [],
+      ignoredChecks: service.IgnoreCheckIDs ?? [],
+      isProtected: name !== undefined && thresholdNamed(tables, name) > 0,
+      // A partial view need not have the threshold.
+      findsOthers: isPartial || hasFailover(service) || service.SamenessGroup !== '',
+    };
+    return encodeConditions(demands, instances);
   }
 
   /** Undefined: there is no such query. The read of its definition takes the fence for all further rows. */

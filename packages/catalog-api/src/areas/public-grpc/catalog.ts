@@ -214,7 +214,7 @@ export class PublicCatalog implements Forwarding<CatalogApi> {
     const found = { ...order, dnsTtl: DNS.TTL, datacenter, failovers, ...(selectionIndex && { selectionIndex }) };
     return {
       ...response,
-      value: { ...this.result(Service.Service, instances), ...found },
+      value: { ...this.result(Service.Service, instances), ...found, conditions: queries.conditionsOf(executed) },
       ...(await this.told(executed.isFiltered)),
     };
   }

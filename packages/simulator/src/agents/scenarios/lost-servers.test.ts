@@ -1,7 +1,7 @@
 import type { Cluster } from '../cluster';
 import { createToken, NAMESPACE, TOKENS, withCluster, withFederation } from '../outside-jest';
 
-const [OLD, NEW] = ['10.1.0.1', '10.1.0.2'];
+const [OLD, NEW, SPARE] = ['10.1.0.1', '10.1.0.2', '10.1.0.50'];
 
 /** The service `db` of an external node, as the clients of one agent see it. */
 async function databaseIn(cluster: Cluster, isBare = false) {
@@ -214,6 +214,7 @@ const CHANGES = {
   'reused ID': register({ Service: { ...PRIMARY, ID: 'db', Service: 'vault', Port: 9 } }),
   'node like a check': register({ Node: 'ext up', Address: 'critical' }),
   'service in capitals': register({ Service: { ...PRIMARY, ID: 'db', Service: 'DB', Port: 9 } }),
+  'removed check': ['PUT /catalog/deregister', { Node: 'ext', CheckID: 'up', Namespace: NAMESPACE }],
   'new check': register(check('other', 'critical')),
   removal: ['PUT /catalog/deregister', { Node: 'ext', ServiceID: 'db', Namespace: NAMESPACE }],
   'lost node': ['PUT /catalog/deregister', { Node: 'ext' }],
@@ -231,6 +232,7 @@ test.each([
   ['warning', '/health/service/db?passing'],
   ['warning', '/health/checks/db'],
   ['lost tag', '/catalog/service/db'],
+  ['removed check', '/query/nearest/execute'],
   ['reused ID', '/catalog/node/ext'],
   ['service in capitals', '/catalog/node/ext'],
   ['node like a check', '/catalog/nodes'],
@@ -248,7 +250,9 @@ test.each([
     const { clients, timeline } = cluster;
     const db = await databaseIn(cluster);
     const reader = witness === '/catalog/node/ext' ? TOKENS.application : db.narrow;
-    const SPARE = '10.1.0.50';
+    const [{ ID }] = await cluster.json(db.server, 'GET /query');
+    const Service = { Service: 'db', Namespace: NAMESPACE, Tags: ['primary'] };
+    await cluster.json(db.server, `PUT /query/${ID}`, { Name: 'nearest', Service });
     await cluster.json(db.server, ...register({ Service: PRIMARY, ...check('up', 'passing') }));
     await cluster.json(db.server, ...register({ Node: 'spare', Address: SPARE, Service: PRIMARY }));
     const resolve = async (name) =>
@@ -311,6 +315,7 @@ test.each([
     if (change === 'nothing') return expect(after).toEqual(before);
     if (['metadata', 'passing check', 'output', 'warning', 'node like a check', 'service in capitals'].includes(change))
       return expect(after).toMatchObject({ query: both, executed: both, node: OLD, reverse: 1 });
+    if (change === 'removed check') return expect(after).toEqual({ ...before, service: 'SERVFAIL', response: 500 });
     const kept = { address: `${NEW},${SPARE}`, port: both }[change] ?? SPARE;
     expect(after).toMatchObject({ query: kept, executed: change === 'port' ? `${OLD}:9,${SPARE}` : kept });
     // A query may have left the instance out for other reasons.
@@ -325,7 +330,100 @@ test.each([
   }),
 );
 
-test('DNS keeps its answers about another datacenter', () =>
+const FAILS = 'SERVFAIL';
+const REPLACED = [CHANGES.removal, register({ Node: 'spare', Address: SPARE, Service: PRIMARY })];
+const SELECTIONS = [
+  [{}, [CHANGES.warning], OLD],
+  [{}, [CHANGES['lost tag']], OLD],
+  [{ IgnoreCheckIDs: ['up'] }, [CHANGES.status], OLD],
+  [{ IgnoreCheckIDs: ['other'] }, [CHANGES['new check']], FAILS],
+  [{ OnlyPassing: true }, [CHANGES.warning], 'none'],
+  [{ Tags: ['PRIMARY'] }, [CHANGES['lost tag']], 'none'],
+  [{ Tags: ['!canary'] }, [register({ Service: { ...PRIMARY, Tags: ['canary'] } })], FAILS],
+  [{ Failover: { NearestN: 1 } }, [CHANGES.status], FAILS],
+  [{ threshold: 0.5 }, [CHANGES.status], OLD],
+  [{}, REPLACED, FAILS],
+  [{ Tags: ['later'] }, [register({ Service: { ...PRIMARY, Tags: ['later'] } })], FAILS],
+];
+
+test.each([
+  ...SELECTIONS.map((row) => [...row, false]),
+  [{ IgnoreCheckIDs: ['up'] }, [CHANGES.status], OLD, true],
+  [{ OnlyPassing: true }, [CHANGES.warning], FAILS, true],
+])(
+  'a stored query applies its own conditions: %j, case %#',
+  ({ threshold, ...conditions }, changes, expected, isBare) =>
+    withCluster({ seed: 1, servers: 1, clientAgents: 1, ...(isBare && { hasAcls: false }) }, async (cluster) => {
+      const { clients, timeline } = cluster;
+      const db = await databaseIn(cluster, isBare);
+      const write = (line, body) =>
+        cluster.json(
+          db.server,
+          line,
+          isBare ? JSON.parse(JSON.stringify(body).replaceAll(`"${NAMESPACE}"`, '""')) : body,
+        );
+      await write(...register({ Service: PRIMARY, ...check('up', 'passing') }));
+      await write('POST /query', { Name: 'q', Service: { Service: 'db', Namespace: NAMESPACE, ...conditions } });
+      if (threshold)
+        await write('PUT /config', {
+          Kind: 'service-defaults',
+          Name: 'db',
+          Namespace: NAMESPACE,
+          ProtectionThreshold: threshold,
+        });
+      const token = isBare ? '' : TOKENS.application;
+      const answers = async () => {
+        const { status, headers, text } = await clients.http(db.agent, { path: '/query/q/execute?cached', token });
+        expect(headers).not.toHaveProperty('x-tribune-conditions');
+        const executed = status === 200 ? (JSON.parse(text).Nodes[0]?.Node.Address ?? 'none') : FAILS;
+        return [executed, (await db.dns('q.query')).replace(/NXDOMAIN|NOERROR/, 'none')];
+      };
+      await timeline.sleep(500);
+      await answers();
+      await timeline.sleep(6_000);
+      await db.restartAgent();
+      for (const change of changes) await write(...change);
+      await timeline.sleep(500);
+      await db.http(token, '/health/service/db?stale');
+      await timeline.sleep(100);
+      db.server.process.kill();
+      await timeline.sleep(3_000);
+      expect(await answers()).toEqual([expected, expected]);
+    }),
+);
+
+test.each([
+  [{ Address: NEW }, 'dns'],
+  [{ Address: NEW }, '/health/service/db?dc=dc2'],
+  [{ Check: { Name: 'down', Status: 'critical' } }, '/health/service/db?dc=dc2&passing'],
+  [undefined, 'dns'],
+])('answers about another datacenter do not go back: %j, seen by %s', (change, witness) =>
+  withFederation(
+    { seed: 1, servers: 1, clientAgents: 1, hasPeer: false, hasTenants: false },
+    async ({ primary, secondary, timeline }) => {
+      const [agent, far] = [primary.clientAgents[0], { Node: 'far', Address: OLD, Service: { Service: 'db' } }];
+      const write = (line, body) => secondary.json(secondary.servers[0], line, { ...far, ...body });
+      const http = async (path) => (await primary.clients.http(agent, { path, token: TOKENS.application })).status;
+      const dns = async () => (await primary.clients.resolve(agent, 'db.service.dc2.consul')).code;
+      const read = () => http('/health/service/db?dc=dc2&stale');
+      await write('PUT /catalog/register');
+      expect(await read()).toBe(200);
+      if (witness !== 'dns') expect(await dns()).toBe('NOERROR');
+      await timeline.sleep(6_000);
+      await agent.stop('SIGQUIT');
+      agent.start();
+      await timeline.sleep(2_500);
+      await write(change ? 'PUT /catalog/register' : 'PUT /catalog/deregister', change ?? { Service: undefined });
+      const seen = await (witness === 'dns' ? dns() : http(witness));
+      await timeline.sleep(100);
+      primary.servers[0].process.kill();
+      await timeline.sleep(3_000);
+      expect([await read(), await dns()]).toEqual([500, seen === 'NOERROR' ? seen : FAILS]);
+    },
+  ),
+);
+
+test('the agent keeps its answers about another datacenter', () =>
   withFederation(
     { seed: 1, servers: 1, clientAgents: 1, hasPeer: false, hasTenants: false },
     async ({ primary, secondary, timeline }) => {
@@ -336,12 +434,22 @@ test('DNS keeps its answers about another datacenter', () =>
       });
       const resolve = async (name) =>
         (await primary.clients.resolve(primary.clientAgents[0], `${name}.dc2.consul`)).addresses;
-      const answers = async () => [await resolve('db.service'), await resolve('far.node')];
-      expect(await answers()).toEqual([[OLD], [OLD]]);
+      const http = async (path) =>
+        (
+          await primary.clients.http(primary.clientAgents[0], {
+            path: `${path}?dc=dc2&stale`,
+            token: TOKENS.application,
+          })
+        ).status;
+      const answers = async () => [
+        ...[await resolve('db.service'), await resolve('far.node')],
+        ...[await http('/health/service/db'), await http('/catalog/service/db'), await http('/catalog/node/far')],
+      ];
+      expect(await answers()).toEqual([[OLD], [OLD], 200, 200, 200]);
       primary.servers[0].process.kill();
       for (let count = 0; count < 15; count++) {
         await timeline.sleep(3_000);
-        expect(await answers()).toEqual([[OLD], [OLD]]);
+        expect(await answers()).toEqual([[OLD], [OLD], 200, 200, 200]);
       }
     },
   ));

@@ -1,0 +1,69 @@
+import type { CheckServiceNode } from '@tribune/model';
+import { localName } from '@tribune/tenancy';
+import type { RowChange } from './row-changes';
+import type { ShownRow } from './shown';
+
+/** What a query demands of its instances. */
+export interface Demands {
+  readonly onlyPassing: boolean;
+  /** A tag behind `!` must be missing. */
+  readonly tags: readonly string[];
+  readonly ignoredChecks: readonly string[];
+  /** The service has a `ProtectionThreshold`, so it can keep an instance whatever its checks say. */
+  readonly isProtected: boolean;
+  /** The query can find instances that these demands do not select, as by a failover. */
+  readonly findsOthers: boolean;
+}
+
+/** The conditions travel in a header. */
+const LENGTH_MAX = 2_048;
+
+/**
+ * Encodes a query's demands for one result. Its reader need not be allowed to read the query, so the text has only the tags and checks
+ * that the result shows. Each parameter allows a change, and the empty text allows none.
+ */
+export function encodeConditions(demands: Demands, instances: readonly CheckServiceNode[]): string {
+  if (instances.length === 0) return '';
+  const { onlyPassing, tags, ignoredChecks, isProtected, findsOthers } = demands;
+  const shown = new Set(instances.flatMap(({ checks }) => checks.map(({ checkId }) => localName(checkId))));
+  const ignored = ignoredChecks.filter((id) => shown.has(id));
+  const forbidsTags = tags.some((tag) => tag.startsWith('!'));
+  const statuses = isProtected ? ['warning', 'critical'] : onlyPassing ? [] : ['warning'];
+  const isAll = !findsOthers && !isProtected && !forbidsTags && ignored.length === ignoredChecks.length;
+  const text = new URLSearchParams([
+    ...statuses.map((status) => ['status', status]),
+    ...ignored.map((id) => ['ignore', id]),
+    ['tags', forbidsTags ? 'fewer' : 'any'],
+    ...tags.flatMap((tag) => (tag.startsWith('!') ? [] : [['keep', tag.toLowerCase()]])),
+    ...(isAll ? [['all', 'true']] : []),
+  ] as [string, string][]).toString();
+  return text.length > LENGTH_MAX ? '' : text;
+}
+
+/** Tells which changes of its instances a stored selection outlasts. */
+export class Conditions {
+  private readonly parameters: URLSearchParams;
+
+  constructor(encoded: string) {
+    this.parameters = new URLSearchParams(encoded);
+  }
+
+  /** The query would also leave out each instance that these conditions leave out. */
+  get areAll(): boolean {
+    return this.parameters.has('all');
+  }
+
+  allow(row: ShownRow, { status, tags }: RowChange): boolean {
+    if (tags) return this.allowTags(lowerCased(row.tags ?? []), lowerCased(tags));
+    if (!status || status === 'passing') return true;
+    return this.parameters.has('status', status) || this.parameters.has('ignore', localName(row.checkId!));
+  }
+
+  private allowTags(before: ReadonlySet<string>, after: ReadonlySet<string>): boolean {
+    const { parameters } = this;
+    const kept = parameters.has('tags') ? new Set(parameters.getAll('keep')) : before;
+    return kept.isSubsetOf(after) && (parameters.has('tags', 'any') || after.isSubsetOf(before));
+  }
+}
+
+const lowerCased = (tags: readonly string[]): ReadonlySet<string> => new Set(tags.map((tag) => tag.toLowerCase()));
