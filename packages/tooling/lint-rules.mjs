@@ -74,10 +74,10 @@ const layers = {
 const DECODERS = [
   'acl/src/enforcement/row-access.ts',
   'acl/src/resolution/shared-rules.ts',
-  'catalog-api/src/areas/config-entry/entry-history.ts',
-  'catalog-api/src/areas/kv/watchers/watcher-answers.ts',
-  'catalog-api/src/areas/search/cursor.ts',
-  'catalog-api/src/areas/stream/topic.ts',
+  'catalog-api/src/http/areas/config-entry/entry-history.ts',
+  'catalog-api/src/http/areas/kv/watchers/watcher-answers.ts',
+  'catalog-api/src/http/areas/search/cursor.ts',
+  'catalog-api/src/http/areas/stream/topic.ts',
   'config-entry/src/kind.ts',
   'config-entry/src/kinds/bound-api-gateway.ts',
   'config-entry/src/tenancy/qualified-entry.ts',
@@ -128,7 +128,7 @@ const storedNames = {
 /** Only `acl` knows which permission guards an object. The routes that evaluate a user's own requirement are the exception. */
 const requirements = {
   create: (context) => {
-    if (isIn(context, ['acl/', 'catalog-api/src/areas/acl/decision.'])) return {};
+    if (isIn(context, ['acl/', 'catalog-api/src/http/areas/acl/decision.'])) return {};
     const report = (node) => context.report({ node, message: 'Use toRead, toWrite or toList of @tribune/acl.' });
     return {
       MemberExpression: (node) => /^allows(KeyTree)?$/.test(node.property.name) && report(node),
@@ -137,7 +137,14 @@ const requirements = {
   },
 };
 
-const HANDLERS = ['catalog-api/src/areas/', 'consul-rpc/src/methods/', 'consul-rpc/src/streaming/', 'xds/src/server/'];
+const HANDLERS = [
+  'catalog-api/src/http/areas/',
+  'catalog-api/src/grpc/',
+  'catalog-api/src/core/',
+  'consul-rpc/src/methods/',
+  'consul-rpc/src/streaming/',
+  'xds/src/server/',
+];
 
 /** Only the pipeline decides whether the token of a wait or stream is still valid. */
 const guardedWaits = {

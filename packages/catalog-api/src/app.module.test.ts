@@ -2,7 +2,7 @@ import 'reflect-metadata';
 import type { DynamicModule, Type } from '@nestjs/common';
 import { AppModule } from './app.module';
 import type { CatalogApiCollaborators } from './collaborators';
-import { catalogApiDefaults } from './http/options';
+import { catalogApiDefaults } from './wiring/options';
 
 const collaborators = { datacenters: {}, peers: {}, telemetry: {}, watches: {} } as unknown as CatalogApiCollaborators;
 const application = AppModule.of({ ...catalogApiDefaults, http: [], nodeName: 'n1', nodeId: '' }, collaborators);

@@ -18,17 +18,17 @@ import { askedState, RequestBudget, TenancySwitch } from '@tribune/replica';
 import { Parking } from './http/answers/parking';
 import { AppModule } from './app.module';
 import type { CatalogApiCollaborators } from './collaborators';
-import { CoordinateSender } from './areas/coordinate/coordinate-sender';
+import { CoordinateSender } from './http/areas/coordinate/coordinate-sender';
 import type { HttpServer } from './http/http-server';
-import { listenersOf } from './listeners';
-import { EventWait } from './areas/journal/event-wait';
-import { WatcherAnswers } from './areas/kv/watchers/watcher-answers';
-import { catalogApiDefaults, type CatalogApiSettings } from './http/options';
-import type { QueryResources } from './http/queries/query-run';
-import { LastHour } from './areas/timeline/last-hour';
-import { EventStreams } from './areas/stream/event-streams';
-import { QUERY_RESOURCES, TELEMETRY } from './http/tokens';
-import { Watches } from './watch/watches';
+import { listenersOf } from './http/listeners';
+import { EventWait } from './http/areas/journal/event-wait';
+import { WatcherAnswers } from './http/areas/kv/watchers/watcher-answers';
+import { catalogApiDefaults, type CatalogApiSettings } from './wiring/options';
+import type { QueryResources } from './core/queries/query-run';
+import { LastHour } from './http/areas/timeline/last-hour';
+import { EventStreams } from './http/areas/stream/event-streams';
+import { QUERY_RESOURCES, TELEMETRY } from './wiring/tokens';
+import { Watches } from './core/watch/watches';
 
 export interface CatalogApi extends Startable {
   /** The TCP port of the first address, once started. */

@@ -16,9 +16,9 @@ import type {
 import type { AgentApi, AuthorityApi, JournalApi, MembershipApi, StateApi, Ways } from '@tribune/protocol';
 import type { Permits, StoredAnswers, TenancySwitch } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
-import type { AuditSink } from './http/audit-log';
-import type { AgentControl, DnsRules, HttpAddress } from './http/options';
-import type { Watches } from './watch/watches';
+import type { AuditSink } from './core/calls/audit-log';
+import type { AgentControl, DnsRules, HttpAddress } from './wiring/options';
+import type { Watches } from './core/watch/watches';
 
 /** What the HTTP API works with. */
 export interface CatalogApiCollaborators {

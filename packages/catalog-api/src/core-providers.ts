@@ -7,15 +7,15 @@ import { EntryWrites, Fence, LeaderHold, LeaderWatch, TenancySwitch, Writes } fr
 import type { View } from '@tribune/state-store';
 import { MeshDefault } from './http/mesh-default';
 import { RequestTokens } from './http/request-tokens';
-import { constructed } from './http/constructed';
+import { constructed } from './wiring/constructed';
 import { Parking } from './http/answers/parking';
 import { Reads } from './http/answers/reads';
 import { SingleReads } from './http/answers/single-reads';
 import { CatalogApiMetrics } from './http/request-metrics';
 import type { CatalogApiCollaborators } from './collaborators';
-import type { CatalogApiOptions } from './http/options';
-import { Watches } from './watch/watches';
-import { createQueryResources, type QueryResources } from './http/queries/query-run';
+import type { CatalogApiOptions } from './wiring/options';
+import { Watches } from './core/watch/watches';
+import { createQueryResources, type QueryResources } from './core/queries/query-run';
 import {
   ACCESS,
   AGENT,
@@ -39,7 +39,7 @@ import {
   STATE,
   TELEMETRY,
   VIEW,
-} from './http/tokens';
+} from './wiring/tokens';
 
 /** What every area uses: the collaborators by their tokens, {@link Reads} and {@link Writes}. */
 export const coreProviders = (options: CatalogApiOptions, collaborators: CatalogApiCollaborators): Provider[] => [

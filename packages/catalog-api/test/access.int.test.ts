@@ -1,4 +1,4 @@
-import type { OpenApiDocument } from '../src/areas/openapi/document';
+import type { OpenApiDocument } from '../src/http/areas/openapi/document';
 import { startHarness, type Harness } from './harness/agent-harness';
 import { asking, jsonOf, textOf, type Ask } from './harness/ask';
 import type { Answer } from './harness/exchange';

@@ -6,8 +6,8 @@ import { LocalState, SimClock } from '@tribune/testkit';
 import { Parking } from '../src/http/answers/parking';
 import { Reads } from '../src/http/answers/reads';
 import { Call } from '../src/http/call';
-import { catalogApiDefaults } from '../src/http/options';
-import { createQueryResources } from '../src/http/queries/query-run';
+import { catalogApiDefaults } from '../src/wiring/options';
+import { createQueryResources } from '../src/core/queries/query-run';
 import { routesFor } from '../src/http/route';
 
 /** Returns a request without a connection, as the dispatcher would have decoded it. */

@@ -1,8 +1,8 @@
 import { once } from 'node:events';
 import { createServer, type IncomingHttpHeaders, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import type { UiOptions } from '../src/http/ui-options';
-import { catalogApiDefaults } from '../src/http/options';
+import type { UiOptions } from '../src/wiring/ui-options';
+import { catalogApiDefaults } from '../src/wiring/options';
 import { startHarness, type Harness } from './harness/agent-harness';
 import { asking, jsonOf, textOf, type Ask } from './harness/ask';
 

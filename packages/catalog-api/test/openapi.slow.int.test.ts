@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import SwaggerParser from '@apidevtools/swagger-parser';
 import { httpApi } from '@tribune/http-api/operations';
 import Ajv from 'ajv/dist/2020';
-import type { OpenApiDocument, OperationObject, ResponseObject } from '../src/areas/openapi/document';
+import type { OpenApiDocument, OperationObject, ResponseObject } from '../src/http/areas/openapi/document';
 import { startHarness, type Harness } from './harness/agent-harness';
 import { asking, jsonOf, textOf } from './harness/ask';
 import { plainJson, type Recorded } from './harness/recorded-json';

@@ -1,5 +1,5 @@
 import { seededRandom } from '@tribune/platform';
-import type { Finding } from '../src/areas/search/finding';
+import type { Finding } from '../src/http/areas/search/finding';
 import { startHarness, type Harness } from './harness/agent-harness';
 import { asking, jsonOf, textOf, type Ask } from './harness/ask';
 import { tokensWith } from './harness/guarded-state';

@@ -2,7 +2,7 @@ import { CLUSTER_ID } from '@tribune/model';
 import { systemClock } from '@tribune/platform';
 import type { Command } from '@tribune/state-store';
 import { eventually } from '@tribune/testkit';
-import { watchDefaults } from '../src/watch/watches';
+import { watchDefaults } from '../src/core/watch/watches';
 import { startGuarded } from './harness/access';
 import { startHarness, type Harness } from './harness/agent-harness';
 import { asking, jsonOf, textOf, type Ask } from './harness/ask';

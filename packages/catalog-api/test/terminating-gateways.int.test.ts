@@ -1,8 +1,8 @@
 import { createAuthorizer, parseRules, UNLIMITED, VisibleTables } from '@tribune/acl';
 import { seededRandom, systemClock } from '@tribune/platform';
 import { serviceHealth } from '@tribune/state-store';
-import { instanceProjection } from '../src/watch/projections/instances';
-import { Watches } from '../src/watch/watches';
+import { instanceProjection } from '../src/core/watch/projections/instances';
+import { Watches } from '../src/core/watch/watches';
 import { startHarness, type Harness } from './harness/agent-harness';
 import { asking, indexOf, jsonOf, textOf, type Ask } from './harness/ask';
 

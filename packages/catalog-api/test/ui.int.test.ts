@@ -6,10 +6,10 @@ import { seededRandom } from '@tribune/platform';
 import type { ReadTables } from '@tribune/state-store';
 import { harness as storeHarness } from '@tribune/state-store/testing';
 import { DEFAULT_TENANT, inPartition, qualify, tenant } from '@tribune/tenancy';
-import { gatewayLinks } from '../src/areas/config-entry/gateways';
-import { MeshLinks } from '../src/areas/ui/mesh-links';
-import { topologyQuery } from '../src/areas/ui/topology';
-import { createQueryResources, QueryRun } from '../src/http/queries/query-run';
+import { gatewayLinks } from '../src/http/areas/config-entry/gateways';
+import { MeshLinks } from '../src/http/areas/ui/mesh-links';
+import { topologyQuery } from '../src/http/areas/ui/topology';
+import { createQueryResources, QueryRun } from '../src/core/queries/query-run';
 import { startHarness, type Harness } from './harness/agent-harness';
 import { asking, indexOf, jsonOf, type Ask } from './harness/ask';
 

@@ -29,7 +29,7 @@ function hcl() {
 
 function filter() {
   const { selectorsOf, serviceNodeRecord } = from('http-api/index');
-  const { compileFilter } = from('catalog-api/http/queries/filter/filter');
+  const { compileFilter } = from('catalog-api/core/queries/filter/filter');
   const selectors = selectorsOf(serviceNodeRecord);
   const row = { Node: 'a', ServiceTags: ['b'], ServicePort: 80, ServiceMeta: { c: 'd' }, NodeMeta: null };
   return {
@@ -192,7 +192,7 @@ function consulLog() {
 
 exports.TARGETS = {
   hcl: { load: hcl, covers: ['platform/dist/hcl', 'acl/dist/rules'] },
-  filter: { load: filter, covers: ['catalog-api/dist/http/queries/filter'] },
+  filter: { load: filter, covers: ['catalog-api/dist/core/queries/filter'] },
   template: { load: template, covers: ['platform/dist/text'] },
   dns: { load: dns, covers: ['dns-gateway/dist/wire'] },
   msgpack: { load: msgpack, covers: ['platform/dist/message-pack'] },

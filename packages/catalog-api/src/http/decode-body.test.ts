@@ -1,5 +1,5 @@
 import { decodeJson, registerRequest, sessionRequest, type Type } from '@tribune/http-api';
-import { txnRequest } from '../areas/txn/txn.json';
+import { txnRequest } from './areas/txn/txn.json';
 
 // The sentences are Consul's.
 const REGISTER: readonly (readonly [string, string])[] = [

@@ -1,10 +1,10 @@
 import { RequestRelay } from '@tribune/pipeline/forwarding';
 import { TO_SERVER } from '@tribune/pipeline';
 import { httpCall } from '../../test/http-call';
-import { UiController } from '../areas/ui/ui.controller';
+import { UiController } from './areas/ui/ui.controller';
 import { Forwarder } from './forwarder';
 import { MeshDefault } from './mesh-default';
-import { catalogApiDefaults } from './options';
+import { catalogApiDefaults } from '../wiring/options';
 
 afterEach(() => jest.restoreAllMocks());
 

@@ -14,7 +14,7 @@ import type { RequestBudget, ServerResult, StoredAnswers } from '@tribune/replic
 import { configuredHeaders, standardHeaders } from './agent-headers';
 import type { Call } from './call';
 import { meshDefaultHeaders } from './mesh-default';
-import type { CatalogApiOptions } from './options';
+import type { CatalogApiOptions } from '../wiring/options';
 import type { Answering, Reply } from './reply';
 import type { RequestTokens } from './request-tokens';
 import { decodeResponse, keepOwnResponse, keepResponse, lacksStoredRows, resultOf } from './stored-copy';

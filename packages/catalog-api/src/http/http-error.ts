@@ -4,7 +4,7 @@ import { QUOTA_RATE_EXCEEDED } from '@tribune/model';
 import { badRequest, HttpError, serverError } from '@tribune/platform/http-error';
 import { ABOVE_SHARE, COMMAND_TOO_LARGE, httpErrorOfRpc, RETRY_ELSEWHERE } from '@tribune/protocol';
 import { ReplicaError, StateError } from '@tribune/replica';
-import { HistoryError } from './history-error';
+import { HistoryError } from '../core/history/history-error';
 
 export const noClusterLeader = (): HttpError => new HttpError(500, 'No cluster leader');
 

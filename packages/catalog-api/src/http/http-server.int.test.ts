@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { Agent, request, type IncomingMessage, type ServerResponse } from 'node:http';
 import { connect } from 'node:net';
 import { silentLogger } from '@tribune/platform';
-import type { HttpLimits } from './options';
+import type { HttpLimits } from '../wiring/options';
 import { ConnectionCap } from './connection-cap';
 import type { Dispatcher } from './dispatcher';
 import { HttpServer } from './http-server';

@@ -17,7 +17,7 @@ import {
   type Startable,
 } from '@tribune/platform';
 import { RefusalLog, type ServedExchange } from '@tribune/protocol';
-import type { HttpAddress, HttpLimits } from './options';
+import type { HttpAddress, HttpLimits } from '../wiring/options';
 import { refuse, revived, statusOf, unknownMethod, type ParserError } from './broken-request';
 import type { ConnectionCap } from './connection-cap';
 import type { Dispatcher } from './dispatcher';

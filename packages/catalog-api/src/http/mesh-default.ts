@@ -1,7 +1,7 @@
 import { defaultIntentionOf, isAllowedByDefault, type DefaultIntention } from '@tribune/model';
 import type { View } from '@tribune/state-store';
 import type { Call } from './call';
-import type { CatalogApiOptions } from './options';
+import type { CatalogApiOptions } from '../wiring/options';
 
 /** A client can send this header, too, but that only makes its own response stricter. */
 const HEADER = 'x-tribune-default-intention';

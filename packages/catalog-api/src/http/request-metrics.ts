@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import type { Count, Counter, Gauge, Latencies, Metrics, Observations, FastCounterVec } from '@tribune/platform';
-import { METRICS } from './tokens';
+import { METRICS } from '../wiring/tokens';
 
 /** The metrics of this package. Blocking queries are counted but not timed: the client chooses their duration. */
 @Injectable()

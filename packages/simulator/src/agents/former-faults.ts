@@ -49,7 +49,7 @@ export const FORMER_FAULTS: Readonly<Record<string, FormerFault>> = {
   },
   'watch-after-revocation': {
     ...{ faults: ['stutter'], seconds: 70, shows: /^revocation: gRPC/ },
-    edits: [['catalog-api/dist/areas/public-grpc/public-state.js', 'guard.allowsOutput() !== true', 'guard.hasEnded']],
+    edits: [['catalog-api/dist/grpc/public-state.js', 'guard.allowsOutput() !== true', 'guard.hasEnded']],
   },
   'nxdomain-without-state': {
     ...{ faults: ['lost-disk'], seconds: 20, shows: /^noFalseAnswers: DNS/ },

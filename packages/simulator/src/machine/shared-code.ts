@@ -10,7 +10,7 @@ import { isUnchanged } from './node-api';
 /** These modules keep state for their whole process, so each process has its own copy. Caches of pure results can be shared. */
 const WITH_PROCESS_STATE = [
   'authority/dist/vault/vault-client.js',
-  'catalog-api/dist/areas/snapshot/scratch.js',
+  'catalog-api/dist/http/areas/snapshot/scratch.js',
   'catalog-api/dist/http/large-bodies.js',
   'consul-rpc/dist/follower/grpc-refusal.js',
   'grpc-js/build/src/subchannel-pool.js',

@@ -1,7 +1,7 @@
 import { Waiting } from '@tribune/pipeline';
 import { assert, seededRandom } from '@tribune/platform';
 import { testPipeline } from '../../../test/http-call';
-import { catalogApiDefaults } from '../options';
+import { catalogApiDefaults } from '../../wiring/options';
 import { PUBLIC } from './read-access';
 import type { ReadSpec } from './reads';
 

@@ -13,8 +13,8 @@ import { chain } from '@tribune/pipeline';
 import { declareSize, noteBuffer, processMemory } from '@tribune/platform';
 import { HttpError } from '@tribune/platform/http-error';
 import type { WatchKey } from '@tribune/state-store';
-import { REPLY_BYTES_MAX } from '../options';
-import type { QueryRun } from '../queries/query-run';
+import { REPLY_BYTES_MAX } from '../../wiring/options';
+import type { QueryRun } from '../../core/queries/query-run';
 import type { EncodedRuns } from './encoded-runs';
 import { fitting, memoryUsedUp } from './room';
 

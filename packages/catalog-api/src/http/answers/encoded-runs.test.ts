@@ -1,5 +1,5 @@
 import { SimClock } from '@tribune/testkit';
-import { createQueryResources, QueryRun } from '../queries/query-run';
+import { createQueryResources, QueryRun } from '../../core/queries/query-run';
 import { encodeContent } from './content';
 import { EncodedRuns } from './encoded-runs';
 

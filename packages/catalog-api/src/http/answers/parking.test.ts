@@ -2,7 +2,7 @@ import { kvGet } from '@tribune/state-store';
 import { LocalState, SimClock } from '@tribune/testkit';
 import type { CachedResponse } from './cached-response';
 import type { SharedQuery } from './response-cache';
-import { createQueryResources } from '../queries/query-run';
+import { createQueryResources } from '../../core/queries/query-run';
 import { Parking } from './parking';
 
 const LIMITS = { answersMax: 100, answerBytesMax: 1_000_000 };

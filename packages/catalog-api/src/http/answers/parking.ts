@@ -3,7 +3,7 @@ import type { Clock, Startable, Timer } from '@tribune/platform';
 import { isTenancySwitch, type View } from '@tribune/state-store';
 import type { CachedResponse, Waiter } from './cached-response';
 import { ResponseCache, type CacheLimits, type SharedQuery } from './response-cache';
-import type { QueryResources } from '../queries/query-run';
+import type { QueryResources } from '../../core/queries/query-run';
 
 /**
  * Time for sending responses in one turn of the event loop. It grows with the duration of the other work in a turn: clients

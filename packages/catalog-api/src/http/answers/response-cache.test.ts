@@ -1,7 +1,7 @@
 import { encodeString } from '@tribune/http-api';
 import { kvGet, kvList, type ReadTables } from '@tribune/state-store';
 import { LocalState, SimClock } from '@tribune/testkit';
-import { createQueryResources } from '../queries/query-run';
+import { createQueryResources } from '../../core/queries/query-run';
 import { ResponseCache, type SharedQuery } from './response-cache';
 
 const LIMITS = { answersMax: 100, answerBytesMax: 1_000_000 };

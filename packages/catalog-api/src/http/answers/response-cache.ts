@@ -2,7 +2,7 @@ import type { Account } from '@tribune/client-limits';
 import type { JsonLayout } from '@tribune/http-api';
 import { BoundedMap, declareSize, systemClock, type Size } from '@tribune/platform';
 import { IndexReads, type ReadTables, type View } from '@tribune/state-store';
-import { QueryRun, type QueryResources } from '../queries/query-run';
+import { QueryRun, type QueryResources } from '../../core/queries/query-run';
 import { CachedResponse } from './cached-response';
 import { encodeContent, type Encoded, type Evaluated } from './content';
 

@@ -36,7 +36,7 @@ const BOUNDED = [
   ...['raft-core/dist/core/entry-cache', 'raft-core/dist/server/log-times', 'raft-core/dist/server/state-audit'],
   ...['history', 'feed-hub', 'topic-registry'].map((name) => `raft-core/dist/server/feed/${name}`),
   'state-store/dist/transaction/transaction',
-  ...['change-log', 'recent-changes', 'service-changes'].map((name) => `catalog-api/dist/watch/${name}`),
+  ...['change-log', 'recent-changes', 'service-changes'].map((name) => `catalog-api/dist/core/watch/${name}`),
   // These have an entry for each route and status.
   ...['platform/dist/metrics/', 'platform/dist/telemetry/read-series', 'catalog-api/dist/http/request-metrics'],
 ];

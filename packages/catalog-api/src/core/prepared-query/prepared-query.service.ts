@@ -1,0 +1,393 @@
+import { Inject, Injectable } from '@nestjs/common';
+import { enforceEntry, lacksAmong, may, lackOf, toRead, toWrite, VisibleTables, type Grant } from '@tribune/acl';
+import { PeerReads, type RemoteCatalogs } from '@tribune/federation';
+import { tokenAbroad, withWanAddresses } from '@tribune/pipeline/forwarding';
+import type { PreparedQuery, ServiceQuery } from '@tribune/http-api';
+import { answeredHere, Forward, TO_SERVER, type Caller } from '@tribune/pipeline';
+import type { Clock, Logger, Random } from '@tribune/platform';
+import { HttpError, notFound, serverError } from '@tribune/platform/http-error';
+import { instanceWithoutCredentials, PREPARED_QUERY, type CheckServiceNode } from '@tribune/model';
+import type { Topic } from '@tribune/protocol';
+import { encodeConditions, EntryWrites, type Requester } from '@tribune/replica';
+import { entries, inTenant, malformedUuid, thresholdNamed, type ReadTables, type View } from '@tribune/state-store';
+import {
+  conflictOf,
+  findQuery,
+  isAboveQuery,
+  isTemplate,
+  stored,
+  type StoredQuery,
+} from '@tribune/state-store/prepared-queries';
+import { inDefaultTenant, inPartition, NO_NAME, tenantOf, unscoped, type StoredName } from '@tribune/tenancy';
+import type { Evaluated } from '../../http/answers/content';
+import type { Once } from '../../http/answers/reads';
+import { readRows, type ReadingCall } from '../calls/row-reader';
+import { healthJson } from '../../http/areas/health/health.json';
+import { protectionHeaders } from '../../http/areas/health/health.service';
+import type { QueryResources } from '../queries/query-run';
+import { CLOCK, LOGGER, OPTIONS, QUERY_RESOURCES, RANDOM, REMOTE_CATALOGS, VIEW } from '../../wiring/tokens';
+import { preparedQueryJson, serviceOf } from './definition';
+import { isToldOfHidden } from '../../http/answers/read-access';
+import { requireIndex } from '../../http/given-index';
+import { instanceTopics } from '../../http/areas/catalog/query-parameters';
+import { executeQuery, hasHealthy, rowsIndex, selectImported, sortedNear } from './execution';
+import { hasFailover, QueryFailover, searchGroup, type FailoverRequest, type Located } from './failover';
+import { problemOf, templateProblem } from './problem';
+import { tenantJson } from '../../http/tenant-json';
+import { groupPlaces, NO_GROUP } from '../catalog/sameness';
+import { tablesWith } from '../catalog/imports';
+
+export const QUERIES: readonly Topic[] = [{ kind: 'entries', of: PREPARED_QUERY }];
+
+export interface Execution {
+  /** 0 for all. */
+  readonly limit: number;
+  readonly connect: boolean;
+  /** The node to sort by, instead of the query's own `Near`. `_agent`: this agent's; `_ip`: the one with the client's address. */
+  readonly near: string;
+  readonly clientAddress: string;
+  /** The agent that the client has asked; '' for one of another datacenter. @default this one */
+  readonly agentNode?: string | undefined;
+}
+
+/** What a query selected. */
+interface ExecutedQuery extends Located {
+  readonly index: number;
+  readonly query: PreparedQuery;
+  /** Nearest first. */
+  readonly isSorted: boolean;
+  /** True if the token may not read some instances that the query selects. */
+  readonly isFiltered: boolean;
+  /** Every token that may read the instances gets the same ones until the queries or the service change after this index. */
+  readonly selectionIndex?: number | undefined;
+}
+
+interface Selection {
+  readonly instances: readonly CheckServiceNode[];
+  readonly isHealthy: boolean;
+  readonly isFiltered: boolean;
+  readonly near: string;
+  /** The index of the service's rows. */
+  readonly index?: number;
+}
+
+type Found = StoredQuery & { readonly index: number };
+
+@Injectable()
+export class PreparedQueryService {
+  private readonly failover: QueryFailover;
+
+  constructor(
+    @Inject(VIEW) private readonly view: View,
+    private readonly entryWrites: EntryWrites,
+    @Inject(QUERY_RESOURCES) private readonly resources: QueryResources,
+    @Inject(REMOTE_CATALOGS) remote: RemoteCatalogs,
+    private readonly peers: PeerReads,
+    @Inject(RANDOM) private readonly random: Random,
+    @Inject(CLOCK) clock: Clock,
+    @Inject(LOGGER) logger: Logger,
+    @Inject(OPTIONS) private readonly local: {
+      readonly nodeName: string;
+      readonly datacenter: string;
+      readonly segment?: string;
+      readonly translatesWanAddresses?: boolean;
+    },
+  ) {
+    this.failover = new QueryFailover(remote, { clock, logger });
+  }
+
+  list(tables: ReadTables, grant: Grant, hasTenants: boolean): Evaluated {
+    const { index, watch, value } = entries(tables, PREPARED_QUERY);
+    const all = value.map(stored);
+    const hidden = all.filter(({ query }) => isNamed(query) && !listsQuery(grant, query));
+    const needed = hidden.map(({ query }) => toRead.query(query.Name));
+    const lacks = () => lacksAmong(grant.authorizer, needed);
+    const rows = all.filter(({ query }) => listsQuery(grant, query)).map((one) => visibleJson(one, grant, hasTenants));
+    return { index, watch, isFiltered: () => hidden.length > 0, lacks, content: { kind: 'json', value: rows } };
+  }
+
+  get(tables: ReadTables, id: string, grant: Grant, hasTenants: boolean): Evaluated {
+    const malformed = malformedUuid(id);
+    if (malformed !== undefined) throw serverError(`failed prepared query lookup: ${malformed}`);
+    const { index, watch } = entries(tables, PREPARED_QUERY);
+    const row = tables.entries.get(PREPARED_QUERY, unscoped(id));
+    if (!row) throw notFound('Query not found');
+    const found = stored(row);
+    enforceRead(grant, found.query);
+    return { index, watch, content: { kind: 'json', value: [visibleJson(found, grant, hasTenants)] } };
+  }
+
+  /** Returns the new query's id. */
+  async create(query: PreparedQuery, by: Requester, hasTenants: boolean): Promise<string> {
+    if (query.ID !== '') throw serverError('ID must be empty when creating a new prepared query');
+    const id = this.random.uuid();
+    await this.write({ ...query, ID: id }, false, by, hasTenants);
+    return id;
+  }
+
+  async update(query: PreparedQuery, by: Requester, hasTenants: boolean): Promise<void> {
+    await this.write(query, true, by, hasTenants);
+  }
+
+  /** With `cas`, only if the query still has that index. */
+  async delete(id: string, by: Requester, cas?: number): Promise<void> {
+    await this.entryWrites.write(
+      PREPARED_QUERY,
+      (tables, grant) => {
+        enforceEntry(grant, { kind: PREPARED_QUERY, name: unscoped(id) }, tables);
+        requireIndex(cas, tables.entries.get(PREPARED_QUERY, unscoped(id))?.modifyIndex, 'query');
+        requireExisting(tables, id);
+        return { name: unscoped(id) };
+      },
+      by,
+    );
+  }
+
+  async explain(idOrName: string, isStale: boolean, call: ReadingCall, hasTenants: boolean): Promise<Once | Forward> {
+    const found = await this.find(call, idOrName, isStale);
+    if (found instanceof Forward) return found;
+    const grant = await call.caller.grant();
+    if (!found) throw notFound('Query not found');
+    enforceRead(grant, found.query);
+    return { index: found.index, value: { Query: visibleJson(found, grant, hasTenants) } };
+  }
+
+  async execute(
+    idOrName: string,
+    execution: Execution,
+    isStale: boolean,
+    call: ReadingCall,
+    hasTenants: boolean,
+  ): Promise<(Once & { readonly conditions: string }) | Forward> {
+    const executed = await this.run(idOrName, execution, isStale, call);
+    if (executed instanceof Forward) return executed;
+    if (!executed) throw notFound('Query not found');
+    const { index, query, instances, datacenter, peer, failovers } = executed;
+    const nodes = instances.map((row) => healthJson(row, hasTenants));
+    const translates = this.local.translatesWanAddresses && datacenter !== this.local.datacenter;
+    return {
+      index,
+      headers: protectionHeaders(instances),
+      conditions: this.conditionsOf(executed),
+      isFiltered: executed.isFiltered && isToldOfHidden(await call.caller.grant()),
+      value: {
+        Service: query.Service.Service,
+        ...tenantJson(tenantOf(instances[0]?.service.service ?? serviceOf(query.Service) ?? NO_NAME), hasTenants),
+        Nodes: translates ? nodes.map(withWanAddresses) : nodes,
+        DNS: query.DNS,
+        Datacenter: datacenter,
+        PeerName: peer,
+        Failovers: failovers,
+      },
+    };
+  }
+
+  /** Returns what a client agent needs to keep a stored result up to date. */
+  conditionsOf({ query: { Service: service }, instances }: ExecutedQuery): string {
+    const { tables, isPartial } = this.view;
+    const name = serviceOf(service);
+    const demands = {
+      onlyPassing: service.OnlyPassing,
+      tags: service.Tags ?? [],
+      ignoredChecks: service.IgnoreCheckIDs ?? [],
+      isProtected: name !== undefined && thresholdNamed(tables, name) > 0,
+      // A partial view need not have the threshold.
+      findsOthers: isPartial || hasFailover(service) || service.SamenessGroup !== '',
+    };
+    return encodeConditions(demands, instances);
+  }
+
+  /** Undefined: there is no such query. The read of its definition takes the fence for all further rows. */
+  async run(
+    idOrName: string,
+    execution: Execution,
+    isStale: boolean,
+    call: ReadingCall,
+  ): Promise<ExecutedQuery | undefined | Forward> {
+    if (!isStale && this.view.isPartial && (await this.isLeftToServers(idOrName, execution, call))) return TO_SERVER;
+    const found = await this.find(call, idOrName, isStale, execution.agentNode);
+    if (!found || found instanceof Forward) return found;
+    if (found.query.Token === '') return this.runAs(call.caller, found, execution, isStale, call);
+    // The query's own token wins, so that users without rights can run it. It lends them instances, but no credentials.
+    const executed = await this.runAs(call.caller.as(found.query.Token), found, execution, isStale, call);
+    if (executed instanceof Forward) return executed;
+    return { ...executed, instances: executed.instances.map(instanceWithoutCredentials), selectionIndex: undefined };
+  }
+
+  /** A client agent reaches neither peers nor other datacenters. */
+  private async runAs(
+    runner: Caller,
+    { index, query }: Found,
+    execution: Execution,
+    isStale: boolean,
+    call: ReadingCall,
+  ): Promise<ExecutedQuery | Forward> {
+    const select = (service: ServiceQuery) => this.select(service, execution, true, call, runner);
+    let hasHidden = false;
+    const request: FailoverRequest = {
+      service: query.Service,
+      limit: execution.limit,
+      connect: execution.connect,
+      consistency: isStale ? 'stale' : 'linearizable',
+      token: () => tokenAbroad(runner),
+      async selectHere(service) {
+        const { instances, isFiltered } = await answeredHere<Selection>(select(service));
+        hasHidden ||= isFiltered;
+        return instances;
+      },
+    };
+    if (query.Service.SamenessGroup !== '') {
+      if (this.view.isPartial) return TO_SERVER;
+      const isSorted = (execution.near || query.Service.Near) !== '';
+      return { index, query, ...(await this.inGroup(request)), isSorted, isFiltered: hasHidden };
+    }
+    const selection = await select(query.Service);
+    if (selection instanceof Forward) return selection;
+    const { near, instances, isHealthy, isFiltered } = selection;
+    const { Peer: peer } = query.Service;
+    const here = { instances, datacenter: peer === '' ? this.local.datacenter : '', peer, failovers: 0 };
+    const isSorted = near !== '';
+    const selectionIndex = selection.index && !isFiltered ? Math.max(index, selection.index) : undefined;
+    if (isHealthy) return { index, query, ...here, isSorted, isFiltered, selectionIndex };
+    if (this.view.isPartial && hasFailover(query.Service)) return TO_SERVER;
+    const elsewhere = await this.failover.search(request, here);
+    return { index, query, ...elsewhere, isFiltered, isSorted: isSorted && elsewhere.instances === instances };
+  }
+
+  /** Call it after `run`, which has waited for the view. */
+  hasNamesBelow(name: string, call: ReadingCall): Promise<boolean | Forward> {
+    return readRows(call, this.view, QUERIES, true, (tables) => isAboveQuery(tables, name));
+  }
+
+  /** Returns whether a stale run needs a server, so that such a query spends none of the servers' rate limit on fences. */
+  private async isLeftToServers(idOrName: string, execution: Execution, call: ReadingCall): Promise<boolean> {
+    const found = await this.find(call, idOrName, true, execution.agentNode);
+    if (!found || found instanceof Forward) return found !== undefined;
+    const { Service: service } = found.query;
+    const mayLeave = hasFailover(service) || service.Peer !== '' || service.SamenessGroup !== '';
+    return mayLeave && (await this.run(idOrName, execution, true, call)) instanceof Forward;
+  }
+
+  private inGroup(request: FailoverRequest): Promise<Located> {
+    const name = serviceOf(request.service);
+    const places = name === undefined ? [] : groupPlaces(this.view.tables, name, request.service.SamenessGroup);
+    if (!places) throw serverError(NO_GROUP);
+    return searchGroup(request, places, this.local.datacenter);
+  }
+
+  /** The instances that a query selects and the token may read, in this datacenter or of a peer. */
+  async select(
+    service: ServiceQuery,
+    execution: Execution,
+    isStale: boolean,
+    call: ReadingCall,
+    caller = call.caller,
+  ): Promise<Selection | Forward> {
+    const { random, peers } = this;
+    const limited = (all: readonly CheckServiceNode[]): readonly CheckServiceNode[] =>
+      execution.limit > 0 ? all.slice(0, execution.limit) : all;
+    const connect = service.Connect || execution.connect;
+    const name = serviceOf(service);
+    if (name === undefined) return { near: '', instances: [], isHealthy: false, isFiltered: false };
+    const tenant = tenantOf(name);
+    if (service.Peer !== '') {
+      if (this.view.isPartial) return TO_SERVER;
+      const imported = await peers.instances(service.Peer, { service: name, connect }, caller);
+      const selected = selectImported(imported, service, random);
+      return { near: '', instances: limited(selected), isHealthy: hasHealthy(selected), isFiltered: false };
+    }
+    const wanted = execution.near || service.Near;
+    const topics = instanceTopics(name, { connect, isSorted: wanted !== '' });
+    const isPlain = !connect && execution.limit <= 0 && (wanted === '' || wanted === '_agent');
+    return readRows(call, this.view, topics, isStale, async (all) => {
+      const grant = await caller.grant();
+      const { authorizer } = grant;
+      const own = inTenant(all, tenant);
+      const tables = authorizer.isUnlimited ? own : tablesWith(name, new VisibleTables(own, authorizer), grant);
+      const near = this.nodeOf(tables, wanted, execution, tenant.partition);
+      const selectIn = (rows: ReadTables) => executeQuery(rows, service, random, { connect, service: name });
+      const visible = selectIn(tables);
+      const isFiltered = tables instanceof VisibleTables && tables.hasHidden && selectIn(own).length > visible.length;
+      if (isFiltered) grant.noteLacks?.(tables.lacks);
+      const index = isPlain ? rowsIndex(all, name) : 0;
+      const instances = await sortedNear(this.resources, tables, visible, near);
+      return { near, isFiltered, index, instances: limited(instances), isHealthy: hasHealthy(instances) };
+    });
+  }
+
+  private find(
+    call: ReadingCall,
+    idOrName: string,
+    isStale: boolean,
+    agentNode?: string,
+  ): Promise<Found | undefined | Forward> {
+    return readRows(call, this.view, QUERIES, isStale, (tables) => {
+      const found = findQuery(tables, idOrName, this.segmentOf(tables, agentNode));
+      return found && { ...found, index: entries(tables, PREPARED_QUERY).index };
+    });
+  }
+
+  private segmentOf(tables: ReadTables, agentNode = this.local.nodeName): string | undefined {
+    if (agentNode === this.local.nodeName) return this.local.segment;
+    // Another agent has passed the request on to this server, which knows all nodes.
+    return tables.nodes.get(inDefaultTenant(agentNode))?.meta?.['consul-network-segment'];
+  }
+
+  private nodeOf(
+    tables: ReadTables,
+    near: string,
+    { clientAddress, agentNode }: Execution,
+    partition: string,
+  ): StoredName {
+    const named = near === '_agent' ? (agentNode ?? this.local.nodeName) : near;
+    if (near !== '_ip') return named ? inPartition(partition, named) : NO_NAME;
+    if (clientAddress === '') return NO_NAME;
+    for (const node of tables.nodes.rows()) if (node.address === clientAddress) return node.node;
+    return NO_NAME;
+  }
+
+  private async write(query: PreparedQuery, isUpdate: boolean, by: Requester, hasTenants: boolean): Promise<void> {
+    await this.entryWrites.write(
+      PREPARED_QUERY,
+      (tables, grant) => {
+        const value = JSON.stringify(query);
+        enforceEntry(grant, { kind: PREPARED_QUERY, name: unscoped(query.ID), value }, tables);
+        if (isUpdate) requireExisting(tables, query.ID);
+        const problem = problemOf(query, hasTenants);
+        if (problem !== undefined) throw serverError(`Invalid prepared query: ${problem}`);
+        const conflict = conflictOf(tables, query) ?? templateProblem(query);
+        if (conflict !== undefined) throw serverError(`raft apply failed: ${conflict}`);
+        return { name: unscoped(query.ID), value, session: query.Session };
+      },
+      by,
+    );
+  }
+}
+
+const isNamed = (query: PreparedQuery): boolean => query.Name !== '' || isTemplate(query);
+
+/** Queries without a name are listed only for management tokens. */
+function listsQuery({ authorizer }: Grant, query: PreparedQuery): boolean {
+  return may(authorizer, toWrite.acl()) || (isNamed(query) && may(authorizer, toRead.query(query.Name)));
+}
+
+/** Who knows the id of a query without a name may read it. */
+function enforceRead(grant: Grant, query: PreparedQuery): void {
+  if (!isNamed(query) || listsQuery(grant, query)) return;
+  grant.noteLacks?.([lackOf(toRead.query(query.Name))]);
+  throw new HttpError(403, 'Permission denied');
+}
+
+/** Only management tokens see the token of a query. */
+function visibleJson({ query, row }: StoredQuery, { authorizer }: Grant, hasTenants: boolean): object {
+  const isHidden = query.Token !== '' && !may(authorizer, toWrite.acl());
+  return preparedQueryJson(isHidden ? { ...query, Token: '<hidden>' } : query, row, hasTenants);
+}
+
+function requireExisting(tables: ReadTables, id: string): void {
+  const malformed = malformedUuid(id);
+  if (malformed !== undefined)
+    throw serverError(`Prepared Query lookup failed: failed prepared query lookup: ${malformed}`);
+  if (!tables.entries.get(PREPARED_QUERY, unscoped(id)))
+    throw serverError(`Cannot modify non-existent prepared query: '${id}'`);
+}

@@ -1,0 +1,49 @@
+import type { ModuleMetadata } from '@nestjs/common';
+import { PeerAcceptor, PeerDialer, PeeringRows, PeerStreams, serverAddresses, ServerWrites } from '@tribune/federation';
+import type { Clock, Logger, Random } from '@tribune/platform';
+import { Fence, Writes } from '@tribune/replica';
+import { constructed } from '../../../wiring/constructed';
+import type { CatalogApiOptions } from '../../../wiring/options';
+import { CLOCK, LOGGER, OPTIONS, RANDOM, VIEW } from '../../../wiring/tokens';
+import { gatewaysToPeers, PeeringContact } from './peering-contact';
+import { PeeringController } from './peering.controller';
+import { PeeringService } from './peering.service';
+
+export const peeringArea: ModuleMetadata = {
+  controllers: [PeeringController],
+  providers: [
+    PeeringContact,
+    PeeringService,
+    constructed(ServerWrites, Writes, VIEW, OPTIONS),
+    constructed(PeeringRows, VIEW, ServerWrites, Fence),
+    constructed(PeerAcceptor, PeerStreams, RANDOM),
+    {
+      provide: PeerStreams,
+      inject: [OPTIONS, PeeringRows, PeeringContact, CLOCK, LOGGER],
+      useFactory: (
+        options: CatalogApiOptions,
+        rows: PeeringRows,
+        contact: PeeringContact,
+        clock: Clock,
+        logger: Logger,
+      ) => {
+        const ownServers = async () => serverAddresses((await contact.own()).addresses);
+        return new PeerStreams(options, rows, { clock, logger: logger.child('peering'), ownServers });
+      },
+    },
+    {
+      provide: PeerDialer,
+      inject: [OPTIONS, PeerStreams, CLOCK, RANDOM, LOGGER],
+      useFactory: (
+        { datacenter }: CatalogApiOptions,
+        streams: PeerStreams,
+        clock: Clock,
+        random: Random,
+        logger: Logger,
+      ) => {
+        const ownGateways = () => gatewaysToPeers(streams.rows.view.tables, datacenter);
+        return new PeerDialer(datacenter, streams, { clock, random, logger: logger.child('peering'), ownGateways });
+      },
+    },
+  ],
+};

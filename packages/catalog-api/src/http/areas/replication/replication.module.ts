@@ -1,0 +1,102 @@
+import type { ModuleMetadata } from '@nestjs/common';
+import type { AccessControl } from '@tribune/acl';
+import {
+  CopyComparison,
+  CopyReview,
+  CopyTrust,
+  Datacenters,
+  PeerDialer,
+  PrimaryDatacenter,
+  PrimaryReplication,
+  primaryReplication,
+  replicationMetrics,
+  replicationTasks,
+  ServerWrites,
+  SinglePass,
+  SingleTasks,
+  TokenCopier,
+  TokenLookup,
+  type TaskPorts,
+} from '@tribune/federation';
+import type { Clock, Logger, Metrics, Random } from '@tribune/platform';
+import type { StateApi } from '@tribune/protocol';
+import { Fence, Writes } from '@tribune/replica';
+import type { AgentControl, CatalogApiOptions } from '../../../wiring/options';
+import { constructed } from '../../../wiring/constructed';
+import {
+  ACCESS,
+  CLOCK,
+  CONTROL,
+  LOGGER,
+  METRICS,
+  OPTIONS,
+  RANDOM,
+  REPLICATION_TOKEN,
+  STATE,
+  VIEW,
+} from '../../../wiring/tokens';
+import { FederationController } from './federation.controller';
+import { KeyReplicationController } from './key-replication.controller';
+import { ReplicationController } from './replication.controller';
+import { SourceController } from './source.controller';
+import { Sources } from './sources';
+
+const PORTS = Symbol('ports of replication');
+
+/** What one server copies from other datacenters. */
+export const replicationArea: ModuleMetadata = {
+  controllers: [FederationController, KeyReplicationController, ReplicationController, SourceController],
+  providers: [
+    constructed(ServerWrites, Writes, VIEW, OPTIONS),
+    constructed(SinglePass, OPTIONS, VIEW, Fence, Writes, ServerWrites, Datacenters),
+    Sources,
+    {
+      provide: TokenCopier,
+      inject: [Sources],
+      useFactory: ({ primary, view, writes }: Sources) => new TokenCopier(primary, view, writes),
+    },
+    constructed(TokenLookup, PrimaryDatacenter, TokenCopier, CLOCK, LOGGER),
+    constructed(CopyTrust, OPTIONS, VIEW, ServerWrites, CLOCK),
+    constructed(CopyComparison, TokenCopier, VIEW, ServerWrites),
+    constructed(CopyReview, OPTIONS, CopyTrust, CopyComparison, PrimaryReplication, Fence, CLOCK, RANDOM, LOGGER),
+    {
+      provide: PORTS,
+      inject: [Sources, REPLICATION_TOKEN, CopyTrust, CLOCK, RANDOM, LOGGER, METRICS],
+      useFactory: (
+        { view, writes, datacenters, fence }: Sources,
+        token: () => string,
+        trust: CopyTrust,
+        clock: Clock,
+        random: Random,
+        logger: Logger,
+        metrics: Metrics,
+      ): TaskPorts => ({
+        ...{ view, writes, datacenters, fence, token, trust, clock, random },
+        logger: logger.child('replication'),
+        metrics: replicationMetrics(metrics),
+      }),
+    },
+    {
+      provide: PrimaryReplication,
+      inject: [OPTIONS, ACCESS, PORTS],
+      useFactory: (options: CatalogApiOptions, access: AccessControl, ports: TaskPorts) =>
+        primaryReplication(options, access.isEnabled, ports),
+    },
+    {
+      provide: SingleTasks,
+      inject: [OPTIONS, STATE, PORTS, PrimaryReplication, PeerDialer, CONTROL],
+      useFactory: (
+        options: CatalogApiOptions,
+        state: StateApi,
+        ports: TaskPorts,
+        fromPrimary: PrimaryReplication,
+        dialer: PeerDialer,
+        control: AgentControl,
+      ) => {
+        const { view, clock, logger } = ports;
+        const tasks = options.server ? [...replicationTasks(options, fromPrimary, ports), dialer] : [];
+        return new SingleTasks(tasks, options.nodeId, { state, view, clock, logger, isFirstApi: control.isFirstApi });
+      },
+    },
+  ],
+};
