@@ -50,9 +50,9 @@ import {
   type StoredName,
   type Tenant,
 } from '@tribune/tenancy';
-import { isToldOfHidden, type FindMissing } from '../http/answers/read-access';
-import { nearestFirst } from '../http/areas/catalog/row-selection';
-import { GATEWAY_TOPICS, gatewaysTo } from '../http/areas/config-entry/gateways';
+import { isToldOfHidden, type FindMissing } from '../core/calls/read-access';
+import { nearestFirst } from '../core/catalog/near';
+import { GATEWAY_TOPICS, gatewaysTo } from '../core/catalog/gateways';
 import type { PreparedQueryService } from '../core/prepared-query/prepared-query.service';
 import { kindProjection } from '../core/watch/projections/instances';
 import { nodeProjection } from '../core/watch/projections/nodes';
@@ -66,10 +66,9 @@ import type { List, RowKind } from './pages';
 import type { Coverage, PublicState } from './public-state';
 import { checkDeregistration, registerCommand } from './registration';
 import { INSTANCES, NODES, SERVICES } from './row-kinds';
-import { meantCheckId } from '../http/areas/catalog/registration-tenant';
+import { meantCheckId } from '../core/catalog/registration';
 import { importProjection, sharedInstances } from './shared-instances';
-import { tablesWith } from '../core/catalog/imports';
-import { missingOf } from '../http/areas/catalog/one-service';
+import { tablesWith, missingOf } from '../core/catalog/imports';
 
 const VIRTUAL_ADDRESSES: readonly Topic[] = [
   { kind: 'entries', of: VIRTUAL_ADDRESS },

@@ -11,7 +11,7 @@ import {
   type ReadOptions,
 } from '@tribune/pipeline';
 import { DEFAULT_TENANT, type Tenant } from '@tribune/tenancy';
-import { isOtherTenant } from '../http/request-tenant';
+import { isOtherTenant } from '../core/calls/named-tenant';
 import { callTenant, type CallTenant } from './call-tenant';
 
 /** What has been decoded of a call. */

@@ -38,7 +38,7 @@ import {
 } from '@tribune/state-store';
 import { localName, type StoredName } from '@tribune/tenancy';
 import { actionOf } from '../core/history/action';
-import type { FindMissing } from '../http/answers/read-access';
+import type { FindMissing } from '../core/calls/read-access';
 import type { Reader } from '../core/history/row-journal';
 import { entryAfter, type RowVersion } from '../core/history/row-version';
 import type { KeyHistory } from '../core/kv/key-history';

@@ -5,7 +5,7 @@ import type { QueryExecution, QueryResponse, QueryResult } from '@tribune/protoc
 import { latestEntryIndex, serviceHealth, type ReadTables, type View } from '@tribune/state-store';
 import { inPartition, NO_NAME, tenantOf, type StoredName } from '@tribune/tenancy';
 import type { QueryResources } from '../core/queries/query-run';
-import { instanceTopics } from '../http/areas/catalog/query-parameters';
+import { instanceTopics } from '../core/catalog/topics';
 import { rowsIndex, sortedNear } from '../core/prepared-query/execution';
 import { QUERIES } from '../core/prepared-query/prepared-query.service';
 

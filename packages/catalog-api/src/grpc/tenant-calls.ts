@@ -9,7 +9,7 @@ import {
   type LocalCalls,
 } from '@tribune/protocol';
 import { localName, partitionScope, qualify, type Local, type StoredName, type Tenant } from '@tribune/tenancy';
-import { registrationIn } from '../http/areas/catalog/registration-tenant';
+import { registrationIn } from '../core/catalog/registration';
 import { storedName, type CallTenant } from './call-tenant';
 import type { Forwarding } from './methods';
 

@@ -36,7 +36,8 @@ import { readBody } from './body';
 import { enterpriseRefusal } from './enterprise';
 import { atAgent, needsServers, sharedIn } from './placement';
 import type { Reply } from './reply';
-import { chosenTenant, isOtherTenant, namedTenant, type NamedTenant } from './request-tenant';
+import { chosenTenant, namedTenant } from './request-tenant';
+import { isOtherTenant, type NamedTenant } from '../core/calls/named-tenant';
 import type { ServedRoute } from './route';
 import { questionOf } from './stored-copy';
 

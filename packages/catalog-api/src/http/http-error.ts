@@ -5,8 +5,7 @@ import { badRequest, HttpError, serverError } from '@tribune/platform/http-error
 import { ABOVE_SHARE, COMMAND_TOO_LARGE, httpErrorOfRpc, RETRY_ELSEWHERE } from '@tribune/protocol';
 import { ReplicaError, StateError } from '@tribune/replica';
 import { HistoryError } from '../core/history/history-error';
-
-export const noClusterLeader = (): HttpError => new HttpError(500, 'No cluster leader');
+import { noClusterLeader } from '../core/calls/refusals';
 
 const HISTORY_STATUS = { NOT_KEPT: 410, WITHHELD: 403, NO_SUCH_REVISION: 400, TOO_MANY_CHANGES: 413 } as const;
 

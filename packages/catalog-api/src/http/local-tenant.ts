@@ -2,7 +2,8 @@ import { badRequest } from '@tribune/platform/http-error';
 import { DEFAULT_NAME, type StoredName, type Tenant } from '@tribune/tenancy';
 import type { Call } from './call';
 import type { CatalogApiOptions } from '../wiring/options';
-import { namedTenant, type NamedTenant } from './request-tenant';
+import { namedTenant } from './request-tenant';
+import type { NamedTenant } from '../core/calls/named-tenant';
 
 /** Returns the tenant of a request about the agent's own services and checks, whose partition is always that of the agent. */
 export function localTenant(

@@ -1,15 +1,9 @@
 import type { IncomingHttpHeaders } from 'node:http';
-import { quoteGo } from '@tribune/http-api';
-import type { KnownReach } from '@tribune/http-api';
+import { quoteGo, type KnownReach } from '@tribune/http-api';
 import type { Query } from '@tribune/platform/http';
 import { badRequest, type HttpError } from '@tribune/platform/http-error';
 import { ANY_NAMESPACE, DEFAULT_NAME, tenantNameProblem, type Tenant } from '@tribune/tenancy';
-
-/** The parts of a tenant that a request names. An empty part is not named. */
-export interface NamedTenant {
-  readonly partition?: string | undefined;
-  readonly namespace?: string | undefined;
-}
+import type { NamedTenant } from '../core/calls/named-tenant';
 
 /** Parameters take precedence over headers. Routes of whole partitions are always in the namespace `default`. */
 export function namedTenant({ tenancy }: KnownReach, headers: IncomingHttpHeaders, query: Query): NamedTenant {
@@ -21,9 +15,6 @@ export function namedTenant({ tenancy }: KnownReach, headers: IncomingHttpHeader
     namespace: query.get('ns') || query.get('namespace') || String(headers['x-consul-namespace'] ?? ''),
   };
 }
-
-export const isOtherTenant = ({ partition, namespace }: NamedTenant): boolean =>
-  [partition, namespace].some((name) => name && name !== DEFAULT_NAME);
 
 /** Takes each part from the first source that names it. `fallback` is called only if a part is missing. */
 export function chosenTenant(sources: readonly NamedTenant[], fallback: () => Tenant, allowsAny: boolean): Tenant {

@@ -1,5 +1,5 @@
 import { httpCall, testPipeline } from '../../test/http-call';
-import { PUBLIC } from './answers/read-access';
+import { PUBLIC } from '../core/calls/read-access';
 
 const handled = () => 'handled';
 

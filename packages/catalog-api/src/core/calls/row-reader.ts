@@ -9,7 +9,7 @@ import {
 } from '@tribune/pipeline';
 import type { Topic } from '@tribune/protocol';
 import { needsLeaderFor, type ReadTables, type View } from '@tribune/state-store';
-import { PUBLIC } from '../../http/answers/read-access';
+import { PUBLIC } from './read-access';
 
 /** A request of any interface. */
 export interface ReadingCall {

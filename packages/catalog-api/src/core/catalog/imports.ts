@@ -1,10 +1,10 @@
-import { canReadImports, importerOf, VisibleTables, type Grant } from '@tribune/acl';
+import { canReadImports, importerOf, VisibleTables, type Grant, missingFor } from '@tribune/acl';
 import { EXPORT_KINDS, isExportedTo } from '@tribune/config-entry/stored-entries';
 import { partitionOfName } from '@tribune/model';
 import type { Topic } from '@tribune/protocol';
-import { latestEntryIndex, type ReadTables, type WatchKey } from '@tribune/state-store';
+import type { ReadTables, WatchKey } from '@tribune/state-store';
 import type { StoredName } from '@tribune/tenancy';
-import type { Evaluate } from '../../http/answers/read-access';
+import type { FindMissing } from '../calls/read-access';
 
 /* A token's rules hold in its own partition. It reads a service of another partition, with its nodes, if that is exported to its own. */
 
@@ -27,12 +27,8 @@ export const tablesWith = (service: StoredName, tables: ReadTables, grant: Grant
     ? new VisibleTables(tables.all, importerOf(grant.authorizer))
     : tables;
 
-/** Makes a query about one service follow the exports to the partition of the token. */
-export function importing(service: StoredName, evaluate: Evaluate): Evaluate {
-  return (tables, grant) => {
-    if (!mayImport(grant, service)) return evaluate(tables, grant);
-    const found = evaluate(tablesWith(service, tables, grant), grant);
-    const index = Math.max(found.index, latestEntryIndex(tables, EXPORT_KINDS));
-    return { ...found, index, watch: [...found.watch, ...EXPORT_WATCHES] };
-  };
-}
+/** A token that may import the service lacks nothing, because it sees all that is exported. */
+export const missingOf =
+  (service: StoredName): FindMissing =>
+  (grant) =>
+    mayImport(grant, service) ? undefined : missingFor.instances(grant.authorizer, service);

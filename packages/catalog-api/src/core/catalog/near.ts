@@ -2,6 +2,7 @@ import { roundTrip } from '@tribune/federation';
 import { chain } from '@tribune/pipeline';
 import type { CoordinateRow, ReadTables, WatchKey } from '@tribune/state-store';
 import type { StoredName } from '@tribune/tenancy';
+import { distanceBetween, levelsOf, type Locality } from '@tribune/model';
 import type { QueryRun } from '../queries/query-run';
 
 /**
@@ -41,3 +42,11 @@ function secondsTo(tables: ReadTables, from: readonly CoordinateRow[], node: Sto
   const [a, b] = [from, to].map((rows) => rows.find((row) => row.segment === segment));
   return a && b ? roundTrip(a, b) : Infinity;
 }
+
+/** Rows at the same distance keep their order. */
+export const nearestFirst = <T>(
+  rows: readonly T[],
+  own: Locality | null,
+  placeOf: (row: T) => Locality | null,
+): readonly T[] =>
+  own ? levelsOf(rows, (row) => distanceBetween(own, placeOf(row))).flatMap(({ members }) => members) : rows;

@@ -20,3 +20,6 @@ export interface RowNames<T extends PastTable> {
   /** Finds their changes in the journal. */
   queryOf(rows: RowSubject): Pick<JournalQuery, 'subject' | 'kinds'>;
 }
+
+/** A point in the past. */
+export type Moment = { readonly revision: number } | { readonly timeMs: number };

@@ -20,7 +20,7 @@ import { Fence, succeeded, Writes, type Requester } from '@tribune/replica';
 import { hasTenants, overrideOf, type View } from '@tribune/state-store';
 import { inDefaultTenant, inPartition, localName, tenantOf, withSuffix, type StoredName } from '@tribune/tenancy';
 import { CLOCK, MEMBERSHIP, OPTIONS, RANDOM, VIEW } from '../../wiring/tokens';
-import { REASON_MAX } from '../../http/areas/override/override.json';
+import { REASON_MAX } from '../catalog/registration';
 import { leaseCommand, type LeaseChoices, type LeaseOptions } from './registration';
 import { Renewals } from './renewals';
 

@@ -31,7 +31,7 @@ import {
 } from '@tribune/state-store';
 import { DEFAULT_TENANT, isSameTenant, type StoredName } from '@tribune/tenancy';
 import type { Evaluated } from '../../http/answers/content';
-import { noClusterLeader } from '../../http/http-error';
+import { noClusterLeader } from '../calls/refusals';
 import type { CatalogApiOptions } from '../../wiring/options';
 import { OPTIONS, RANDOM, STATE, VIEW } from '../../wiring/tokens';
 import { sessionIn, type SessionCall } from './session-tenant';

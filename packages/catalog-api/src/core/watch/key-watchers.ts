@@ -1,5 +1,7 @@
 import { coversKey } from '@tribune/state-store';
 import type { StoredName } from '@tribune/tenancy';
+import type { Grant } from '@tribune/acl';
+import type { Caller } from '@tribune/pipeline';
 
 /** One key, or all that begin with `name`. */
 export interface KeySelection {
@@ -102,3 +104,10 @@ class Group {
     }
   }
 }
+
+export const watcherOf = ({ origin: { node, address } }: Caller, { description, accessor }: Grant): KeyWatcher => ({
+  node,
+  address,
+  description: description ?? '',
+  accessor: description === undefined && accessor !== '' ? accessor : undefined,
+});

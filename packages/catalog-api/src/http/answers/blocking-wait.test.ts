@@ -2,7 +2,7 @@ import { Waiting } from '@tribune/pipeline';
 import { assert, seededRandom } from '@tribune/platform';
 import { testPipeline } from '../../../test/http-call';
 import { catalogApiDefaults } from '../../wiring/options';
-import { PUBLIC } from './read-access';
+import { PUBLIC } from '../../core/calls/read-access';
 import type { ReadSpec } from './reads';
 
 const spec: ReadSpec = {

@@ -2,8 +2,7 @@ import type { Call } from '../call';
 import type { Answering } from '../reply';
 import { FILTERED } from './read-access';
 import type { Reads, ReadSpec } from './reads';
-
-export const CATALOG = [{ kind: 'catalog' }] as const;
+import { CATALOG } from '../../core/catalog/topics';
 
 /** Answers a read of the catalog, which supports `?cached`. */
 export function serveDiscovery(

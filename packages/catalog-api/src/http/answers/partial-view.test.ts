@@ -1,7 +1,7 @@
 import { ReplicaError } from '@tribune/replica';
 import { testPipeline } from '../../../test/http-call';
 import type { Reply } from '../reply';
-import { PUBLIC } from './read-access';
+import { PUBLIC } from '../../core/calls/read-access';
 import type { ReadSpec } from './reads';
 
 const readOver = (viewParts) => testPipeline({ viewParts }).read;

@@ -2,7 +2,8 @@ import type { Freshness, GrantedRead } from '@tribune/pipeline';
 import { indexHeaders } from '../index-headers';
 import type { Reply } from '../reply';
 import type { CachedResponse } from './cached-response';
-import { HIDDEN_ROWS, isToldOfHidden } from './read-access';
+import { HIDDEN_ROWS } from './read-access';
+import { isToldOfHidden } from '../../core/calls/read-access';
 
 /**
  * Says which headers a route has, as in Consul.

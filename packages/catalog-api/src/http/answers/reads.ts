@@ -13,7 +13,8 @@ import { OPTIONS, QUERY_RESOURCES, RANDOM, VIEW } from '../../wiring/tokens';
 import { HttpQuery, type HttpQueryParts, type ReadSpec } from './http-query';
 import { specOfPeer } from './imported-answers';
 import { Parking } from './parking';
-import { HIDDEN_ROWS, PUBLIC } from './read-access';
+import { HIDDEN_ROWS } from './read-access';
+import { PUBLIC } from '../../core/calls/read-access';
 import { readOptions } from '../read-options';
 import { queryMetaJson, type Family } from './read-replies';
 

@@ -8,7 +8,8 @@ import type { Reply } from '../reply';
 import { QueryRun, type QueryResources } from '../../core/queries/query-run';
 import { QUERY_RESOURCES, VIEW } from '../../wiring/tokens';
 import { encodeContent } from './content';
-import { HIDDEN_ROWS, isToldOfHidden, PUBLIC } from './read-access';
+import { HIDDEN_ROWS } from './read-access';
+import { isToldOfHidden, PUBLIC } from '../../core/calls/read-access';
 import { readOptions } from '../read-options';
 
 export interface SingleResult {

@@ -4,7 +4,7 @@ import type { Caller } from '@tribune/pipeline';
 import { EntryWrites, Fence } from '@tribune/replica';
 import type { EntryRow, ReadTables } from '@tribune/state-store';
 import { NO_NAME, type StoredName, type Tenant } from '@tribune/tenancy';
-import { requireIndex } from '../../given-index';
+import { requireIndex } from '../../../core/calls/refusals';
 import { ACL_TOPICS } from './topics';
 
 export interface PlannedEntry extends ObjectEntry {

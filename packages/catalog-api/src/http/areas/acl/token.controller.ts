@@ -23,7 +23,7 @@ import { badRequest, HttpError, serverError } from '@tribune/platform/http-error
 import { latestEntryIndex, type EntryRow, type ReadTables } from '@tribune/state-store';
 import { isDefaultTenant } from '@tribune/tenancy';
 import type { Content, Evaluated } from '../../answers/content';
-import { PUBLIC } from '../../answers/read-access';
+import { PUBLIC } from '../../../core/calls/read-access';
 import type { Call } from '../../call';
 import { givenIndex } from '../../given-index';
 import { json, type Answering, type Reply } from '../../reply';

@@ -7,7 +7,7 @@ import { isInTenant, localName, type StoredName } from '@tribune/tenancy';
 import { RowMemo } from '../../answers/row-memo';
 import { RowFilter } from '../../../core/queries/filter/row-filter';
 import type { Call } from '../../call';
-import { unmetCondition } from '../../given-index';
+import { unmetCondition } from '../../../core/calls/refusals';
 import { bytes, json, type Reply } from '../../reply';
 import { Serves } from '../../route';
 import type { CatalogApiOptions } from '../../../wiring/options';

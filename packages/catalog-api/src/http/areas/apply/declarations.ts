@@ -27,7 +27,7 @@ import {
 import { decodeObject } from '../../decode-body';
 import { filterProblem } from '../../../core/queries/filter/filter';
 import { chosenTenant } from '../../request-tenant';
-import { storedKeyProblem } from '../kv/kv-key';
+import { storedKeyProblem } from '../../../core/kv/key-rules';
 import { problemOf, templateProblem } from '../../../core/prepared-query/problem';
 import type { Draft } from './draft';
 import { KEY, type ObjectId, type Row } from './objects';

@@ -10,7 +10,7 @@ import { frozenTables, hasTenants, namespaceOf, type ReadTables, type View } fro
 import type { StoredName } from '@tribune/tenancy';
 import { needs } from '../../answers/read-access';
 import type { Call } from '../../call';
-import { unmetCondition } from '../../given-index';
+import { unmetCondition } from '../../../core/calls/refusals';
 import type { CatalogApiOptions } from '../../../wiring/options';
 import { QueryRun, type QueryResources } from '../../../core/queries/query-run';
 import { json, type Reply } from '../../reply';

@@ -25,7 +25,7 @@ import { nodeRows, nodeServiceListJson, nodeServicesJson, serviceNodeRows } from
 import type { QueryRun } from '../../../core/queries/query-run';
 import { watchNear } from '../../../core/catalog/near';
 import { selectRows, type RowForm, type RowSelection } from './row-selection';
-import { meantCheckId } from './registration-tenant';
+import { meantCheckId } from '../../../core/catalog/registration';
 
 /** Catalog of nodes and services: queries over the tables, and writes as commands. */
 @Injectable()

@@ -10,7 +10,7 @@ import { RowFilter } from '../../../core/queries/filter/row-filter';
 import type { Evaluate } from '../../answers/read-access';
 import type { Call } from '../../call';
 import type { CatalogApiOptions } from '../../../wiring/options';
-import { CATALOG } from '../../answers/discovery';
+import { CATALOG, instanceTopics } from '../../../core/catalog/topics';
 import type { RowSelection } from './row-selection';
 
 /** The filter is compiled on first use, so that errors in other parameters are reported first, as Consul does. */
@@ -41,16 +41,6 @@ const isMergeAsked = ({ query }: Call): boolean => query.size > 0 && query.has('
 export function topicsOfService(call: Call, service: StoredName, connect = false): readonly Topic[] {
   const topics = instanceTopics(service, { connect, isSorted: call.query.get('near') !== '' });
   return isMergeAsked(call) ? [...topics, ...ENTRY_TOPICS] : topics;
-}
-
-/** The entries of the gateways to a service are in its own topic, not in the catalog. */
-export function instanceTopics(
-  service: StoredName,
-  { connect, isSorted }: { readonly connect: boolean; readonly isSorted: boolean },
-): readonly Topic[] {
-  const own = { kind: 'service', service } as const;
-  if (!isSorted) return [own];
-  return connect ? [...CATALOG, own] : CATALOG;
 }
 
 /** Topics that a read of the services of a node needs. */

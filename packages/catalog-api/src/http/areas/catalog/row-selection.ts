@@ -1,11 +1,11 @@
-import { distanceBetween, levelsOf, type Locality } from '@tribune/model';
+import type { Locality } from '@tribune/model';
 import { chain } from '@tribune/pipeline';
 import type { ReadTables } from '@tribune/state-store';
 import type { StoredName, Tenancy } from '@tribune/tenancy';
 import type { Content } from '../../answers/content';
 import type { RowMemo } from '../../answers/row-memo';
 import type { RowFilter } from '../../../core/queries/filter/row-filter';
-import { sortNear } from '../../../core/catalog/near';
+import { sortNear, nearestFirst } from '../../../core/catalog/near';
 
 /** Filter and sort order of a list query. */
 export interface RowSelection extends Tenancy {
@@ -46,11 +46,3 @@ export function selectRows<T>(
       ),
   };
 }
-
-/** Rows at the same distance keep their order. */
-export const nearestFirst = <T>(
-  rows: readonly T[],
-  own: Locality | null,
-  placeOf: (row: T) => Locality | null,
-): readonly T[] =>
-  own ? levelsOf(rows, (row) => distanceBetween(own, placeOf(row))).flatMap(({ members }) => members) : rows;

@@ -11,15 +11,14 @@ import {
   type LinkedGateway,
   type Stored,
 } from '@tribune/config-entry';
-import { entriesIndex, ENTRY_TOPICS, ENTRY_WATCHES, StoredEntries } from '@tribune/config-entry/stored-entries';
-import { isWildcard, namedPort } from '@tribune/model';
+import { entriesIndex, ENTRY_WATCHES, StoredEntries } from '@tribune/config-entry/stored-entries';
+import { isWildcard } from '@tribune/model';
 import { frozenTables, maxIndex, serviceIndex, type ReadTables } from '@tribune/state-store';
 import type { StoredName } from '@tribune/tenancy';
 import type { Evaluated } from '../../answers/content';
 import type { QueryRun } from '../../../core/queries/query-run';
-import { meshServicesIn, meshServicesNamed } from '../../../core/catalog/mesh-services';
-
-export const GATEWAY_TOPICS = [...ENTRY_TOPICS, { kind: 'catalog' } as const];
+import { meshServicesIn } from '../../../core/catalog/mesh-services';
+import { withOwnerOfPort } from '../../../core/catalog/gateways';
 
 const storedGateways = (entries: StoredEntries): readonly Stored<LinkedGateway>[] => [
   ...entries.stored(apiGateway),
@@ -54,11 +53,6 @@ const presenceIndex = (tables: ReadTables, service: StoredName): number =>
       [false, true].map((connect) => serviceIndex(tables, name, { connect, checks: false })),
     ),
   );
-
-function withOwnerOfPort(service: StoredName): readonly StoredName[] {
-  const port = namedPort(service);
-  return port ? [service, port.service] : [service];
-}
 
 /** Returns the index of the registrations on which the services of a gateway depend. Others do not end its blocking queries. */
 function registrationsIndex(tables: ReadTables, name: StoredName): number {
@@ -101,21 +95,4 @@ export function gatewayServicesOf(
       },
     },
   };
-}
-
-/** Names of the gateways that lead to a service. Clients choose the name, so this never reads all services. */
-export function gatewaysTo(
-  tables: ReadTables,
-  service: StoredName,
-  kind: 'api-gateway' | 'ingress-gateway',
-): readonly StoredName[] {
-  const entries = new StoredEntries(tables);
-  const services = withOwnerOfPort(service).flatMap((name) => meshServicesNamed(tables, name));
-  const gateways: readonly Stored<LinkedGateway>[] =
-    kind === 'api-gateway' ? entries.stored(apiGateway) : entries.stored(ingressGateway);
-  return gateways
-    .filter((gateway) =>
-      gatewayServices(gateway, entries, services).some(({ Service }) => isSameName(Service.Name, service)),
-    )
-    .map(({ entry }) => entry.Name);
 }

@@ -16,7 +16,7 @@ import type { StoredEntries } from '@tribune/config-entry/stored-entries';
 import type { Clock, Random } from '@tribune/platform';
 import { serverError } from '@tribune/platform/http-error';
 import type { Requester } from '@tribune/replica';
-import { requireIndex } from '../../given-index';
+import { requireIndex } from '../../../core/calls/refusals';
 import { CLOCK, RANDOM } from '../../../wiring/tokens';
 import { EntryChanges, type PlannedChange } from './entry-changes';
 

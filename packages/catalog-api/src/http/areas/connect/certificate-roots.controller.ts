@@ -6,7 +6,7 @@ import type { Clock } from '@tribune/platform';
 import { CERTIFICATE_ROOT } from '@tribune/model';
 import { entries, type EntryRow, type ReadTables } from '@tribune/state-store';
 import type { Content, Evaluated } from '../../answers/content';
-import { PUBLIC } from '../../answers/read-access';
+import { PUBLIC } from '../../../core/calls/read-access';
 import { Reads, type ReadSpec } from '../../answers/reads';
 import type { Call } from '../../call';
 import type { Answering } from '../../reply';

@@ -14,8 +14,8 @@ import {
 import type { HealthFilter, ReadTables } from '@tribune/state-store';
 import { localName, type StoredName } from '@tribune/tenancy';
 import type { SingleResult } from '../../answers/single-reads';
-import { sortNear } from '../../../core/catalog/near';
-import { nearestFirst, type RowSelection } from '../catalog/row-selection';
+import { sortNear, nearestFirst } from '../../../core/catalog/near';
+import type { RowSelection } from '../catalog/row-selection';
 import type { CatalogApiOptions, DnsRules } from '../../../wiring/options';
 import type { QueryRun } from '../../../core/queries/query-run';
 import { ACCESS, DNS_RULES, OPTIONS } from '../../../wiring/tokens';

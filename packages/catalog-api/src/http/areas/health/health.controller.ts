@@ -14,7 +14,7 @@ import {
   topicsOfService,
   rowSelectionOf,
 } from '../catalog/query-parameters';
-import { GATEWAY_TOPICS } from '../config-entry/gateways';
+import { GATEWAY_TOPICS } from '../../../core/catalog/gateways';
 import type { Call } from '../../call';
 import type { Answering, Reply } from '../../reply';
 import { Serves } from '../../route';

@@ -1,9 +1,7 @@
 import { quoteGo } from '@tribune/http-api';
 import { badRequest } from '@tribune/platform/http-error';
 import { momentOf as timeOf } from '../journal/moment';
-
-/** A point in the past. */
-export type Moment = { readonly revision: number } | { readonly timeMs: number };
+import type { Moment } from '../../../core/history/past-table';
 
 const DIGITS = /^[0-9]+$/;
 

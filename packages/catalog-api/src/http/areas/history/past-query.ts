@@ -2,7 +2,8 @@ import { VERSIONS, VERSIONS_MAX } from '@tribune/http-api';
 import type { Query } from '@tribune/platform/http';
 import { badRequest } from '@tribune/platform/http-error';
 import type { Call } from '../../call';
-import { revisionOf, timeIn, type Moment } from './moment';
+import { revisionOf, timeIn } from './moment';
+import type { Moment } from '../../../core/history/past-table';
 import type { VersionQuery } from '../../../core/history/row-history';
 import type { Reader } from '../../../core/history/row-journal';
 

@@ -1,4 +1,5 @@
-import { kvKey, storedKeyProblem } from './kv-key';
+import { kvKey } from './kv-key';
+import { storedKeyProblem } from '../../../core/kv/key-rules';
 
 test.each([
   ['a/b', 'a/b'],

@@ -1,6 +1,6 @@
 import { posix } from 'node:path';
-import { percentDecode } from '@tribune/platform/http';
 import { serverError } from '@tribune/platform/http-error';
+import { problemOf } from '../../../core/kv/key-rules';
 
 /** May contain a `.` or `..` segment or a double slash. */
 const NEEDS_NORMALIZING = /\/[/.]|^\./;
@@ -21,24 +21,3 @@ export function keyWarning(key: string): string | undefined {
   const problem = problemOf(key);
   return problem && `KV key validation bypassed: ${problem}. Consider enabling key validation for security.`;
 }
-
-/**
- * What is wrong with a key that a transaction stores. Reads and deletions still reach the keys that were stored without this check.
- */
-export function storedKeyProblem(key: string): string | undefined {
-  return key.startsWith('/') ? "invalid key name, must not begin with '/'" : problemOf(key);
-}
-
-function problemOf(key: string): string | undefined {
-  if (key.startsWith(' ') || key.endsWith(' ')) return SPACES;
-  if (key.includes('..') && key.split('/').includes('..')) return TRAVERSAL;
-  if (!key.includes('%')) return undefined;
-  // Double encoding must not bypass validation.
-  const decoded = percentDecode(key)?.text ?? key;
-  if (decoded === key) return undefined;
-  if (decoded.includes('..')) return TRAVERSAL;
-  return decoded.includes(' ') ? `${SPACES}, nor is a space in a name with an escape such as %20` : undefined;
-}
-
-const SPACES = 'invalid key name, leading/trailing spaces are not allowed';
-const TRAVERSAL = 'invalid key name, path traversal is not allowed';

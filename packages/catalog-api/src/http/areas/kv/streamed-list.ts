@@ -5,7 +5,8 @@ import { hasHiddenRows, lacksIn, rowsFor, type DirectQuery, type GrantedRead } f
 import { declareSize, noteBuffer } from '@tribune/platform';
 import { coversKey, frozenTables, spansNamespaces, type ReadTables, type View } from '@tribune/state-store';
 import type { StoredName } from '@tribune/tenancy';
-import { HIDDEN_ROWS, isToldOfHidden, PUBLIC } from '../../answers/read-access';
+import { HIDDEN_ROWS } from '../../answers/read-access';
+import { isToldOfHidden, PUBLIC } from '../../../core/calls/read-access';
 import type { Call } from '../../call';
 import { indexHeaders } from '../../index-headers';
 import { readOptions } from '../../read-options';

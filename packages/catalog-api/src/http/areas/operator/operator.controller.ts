@@ -7,7 +7,7 @@ import { readOptions } from '../../read-options';
 import { unlessForwarded } from '@tribune/pipeline';
 import type { Call } from '../../call';
 import { givenIndex } from '../../given-index';
-import { noClusterLeader } from '../../http-error';
+import { noClusterLeader } from '../../../core/calls/refusals';
 import { empty, json, type Answering, type Reply } from '../../reply';
 import { Serves } from '../../route';
 import { decodeBytes } from '../../decode-body';

@@ -4,7 +4,7 @@ import type { ServiceInstance } from '@tribune/model';
 import { notFound } from '@tribune/platform/http-error';
 import { hasTenants, usageOf, usageOfInstances, type ReadTables, type Usage } from '@tribune/state-store';
 import { tenantOf } from '@tribune/tenancy';
-import { CATALOG } from '../../answers/discovery';
+import { CATALOG } from '../../../core/catalog/topics';
 import { readOptions } from '../../read-options';
 import { needs } from '../../answers/read-access';
 import { FRESH, queryMetaJson, Reads } from '../../answers/reads';

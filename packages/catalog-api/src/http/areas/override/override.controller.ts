@@ -16,7 +16,8 @@ import { Serves } from '../../route';
 import { decodeBytes } from '../../decode-body';
 import type { CatalogApiOptions } from '../../../wiring/options';
 import { CLOCK, OPTIONS } from '../../../wiring/tokens';
-import { givenIndex, unmetCondition } from '../../given-index';
+import { givenIndex } from '../../given-index';
+import { unmetCondition } from '../../../core/calls/refusals';
 import { changesOf, NOTHING_SET, overrideJson } from './override.json';
 
 type Subject = Pick<OverrideCommand, 'node' | 'serviceId'>;

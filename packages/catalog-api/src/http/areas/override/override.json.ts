@@ -2,8 +2,7 @@ import { formatTime, OverrideRequest, parseGoDuration, parseTime } from '@tribun
 import { badRequest } from '@tribune/platform/http-error';
 import { weightsProblem, type Override } from '@tribune/model';
 import type { OverrideCommand } from '@tribune/state-store';
-
-export const REASON_MAX = 1_024;
+import { REASON_MAX } from '../../../core/catalog/registration';
 
 /** What the request sets; 400 for a value that cannot be set. */
 export function changesOf(request: OverrideRequest, nowMs: number): Omit<OverrideCommand, 'type' | 'node'> {

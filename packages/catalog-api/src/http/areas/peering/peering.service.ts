@@ -24,7 +24,7 @@ import { RpcStatus } from '@tribune/protocol';
 import { EntryWrites, Fence } from '@tribune/replica';
 import type { ReadTables } from '@tribune/state-store';
 import { localName, type StoredName } from '@tribune/tenancy';
-import { unmetCondition } from '../../given-index';
+import { unmetCondition } from '../../../core/calls/refusals';
 import type { CatalogApiOptions } from '../../../wiring/options';
 import { CLOCK, OPTIONS, RANDOM } from '../../../wiring/tokens';
 import { gatewaysToPeers, PeeringContact } from './peering-contact';

@@ -10,7 +10,7 @@ import {
   type RestoreCommand,
   type View,
 } from '@tribune/state-store';
-import { noClusterLeader } from '../../http-error';
+import { noClusterLeader } from '../../../core/calls/refusals';
 
 /** Delay before a failed step is retried. Milliseconds. */
 const RETRY_MS = 100;

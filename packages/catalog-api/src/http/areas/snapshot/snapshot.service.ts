@@ -6,7 +6,7 @@ import { SAVED_SNAPSHOT } from '@tribune/model';
 import type { RaftConfigurationInfo, StateApi } from '@tribune/protocol';
 import { Fence, Writes, type Requester } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
-import { noClusterLeader } from '../../http-error';
+import { noClusterLeader } from '../../../core/calls/refusals';
 import { CLOCK, LOGGER, OPTIONS, STATE, VIEW } from '../../../wiring/tokens';
 import { Spool } from './spool';
 import { readState } from './state-snapshot';

@@ -2,7 +2,7 @@ import type { ServerResponse } from 'node:http';
 import type { TokenGuard } from '@tribune/pipeline';
 import { messageOf } from '@tribune/platform';
 import { withLocalNames } from '@tribune/tenancy';
-import { noClusterLeader } from '../../http-error';
+import { noClusterLeader } from '../../../core/calls/refusals';
 import type { Follower } from '../../../core/watch/subject';
 import { EventOutput } from './event-output';
 import { endEvent } from './event-text';

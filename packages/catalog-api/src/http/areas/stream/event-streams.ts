@@ -10,7 +10,7 @@ import { needsLeaderFor, resumptionStart } from '@tribune/state-store';
 import { withLocalNames, type StoredName } from '@tribune/tenancy';
 import type { Call } from '../../call';
 import { acceptsGzip } from '../../gzip';
-import { noClusterLeader } from '../../http-error';
+import { noClusterLeader } from '../../../core/calls/refusals';
 import type { Reply } from '../../reply';
 import { JournalReads } from '../../../core/history/journal-reads';
 import { countWatcher } from '../kv/watchers/watching-clients';

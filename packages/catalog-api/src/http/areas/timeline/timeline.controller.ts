@@ -1,7 +1,8 @@
 import { Controller, Inject } from '@nestjs/common';
 import type { Clock } from '@tribune/platform';
 import { frozenTables, nodeChecks, serviceHealth, type ReadTables, type View } from '@tribune/state-store';
-import { CATALOG, serveDiscovery } from '../../answers/discovery';
+import { serveDiscovery } from '../../answers/discovery';
+import { CATALOG } from '../../../core/catalog/topics';
 import { Reads, type ReadSpec } from '../../answers/reads';
 import type { Call } from '../../call';
 import type { Answering } from '../../reply';

@@ -3,8 +3,10 @@ import type { Fence } from '@tribune/replica';
 import type { TxnOperation } from '@tribune/state-store';
 import { localName, NO_NAME, type Local, type StoredName, type Tenant } from '@tribune/tenancy';
 import type { Call } from '../../call';
-import { isOtherTenant, namedTenant, type NamedTenant } from '../../request-tenant';
-import { meantCheckId, refuseMarkedNames } from '../catalog/registration-tenant';
+import { namedTenant } from '../../request-tenant';
+import { isOtherTenant, type NamedTenant } from '../../../core/calls/named-tenant';
+import { refuseMarkedNames } from '../catalog/registration-tenant';
+import { meantCheckId } from '../../../core/catalog/registration';
 import { tenantNamedIn, type TxnRequest } from './txn.json';
 
 export const tenantOfRequest = ({ reach, headers, query }: Call): NamedTenant =>

@@ -15,7 +15,7 @@ import { decodeBytes } from '../../decode-body';
 import type { CatalogApiOptions } from '../../../wiring/options';
 import { QueryRun, type QueryResources } from '../../../core/queries/query-run';
 import { OPTIONS, PERMITS, QUERY_RESOURCES } from '../../../wiring/tokens';
-import { storedKeyProblem } from '../kv/kv-key';
+import { storedKeyProblem } from '../../../core/kv/key-rules';
 import { BULK_KEYS_MAX } from '../kv/bulk-limits';
 import { bulkBytesMax, checkBulk, isBulk } from './bulk-request';
 import { operationCodeOf } from '../kv/operation-code';

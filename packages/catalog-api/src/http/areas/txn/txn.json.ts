@@ -29,7 +29,7 @@ import {
 } from '@tribune/state-store';
 import { withLocalNames, type Local } from '@tribune/tenancy';
 import { goBytes } from '../../go-bytes';
-import type { NamedTenant } from '../../request-tenant';
+import type { NamedTenant } from '../../../core/calls/named-tenant';
 import { kvEntryJson } from '../kv/kv.json';
 
 const kv = record(

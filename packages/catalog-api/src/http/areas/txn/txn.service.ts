@@ -14,7 +14,7 @@ import {
   type TxnOutcome,
   type TxnResult,
 } from '@tribune/state-store';
-import { PUBLIC } from '../../answers/read-access';
+import { PUBLIC } from '../../../core/calls/read-access';
 import type { Call } from '../../call';
 import type { QueryRun } from '../../../core/queries/query-run';
 import { PERMITS } from '../../../wiring/tokens';

@@ -9,7 +9,7 @@ import type { Topic } from '@tribune/protocol';
 import { Fence, StateError, Writes, type Requester } from '@tribune/replica';
 import { failingInstances, type EntryRow, type KvOperation, type ReadTables } from '@tribune/state-store';
 import { NO_NAME, type StoredName } from '@tribune/tenancy';
-import { unmetCondition } from '../../../given-index';
+import { unmetCondition } from '../../../../core/calls/refusals';
 import { CLOCK } from '../../../../wiring/tokens';
 import { closingMessage, type Outcome } from '../../journal/key-step';
 import { CHANGE_KINDS, idOf, keyState, type KeyState, type StoredChange } from './key-state';

@@ -1,17 +1,9 @@
-import type { Grant } from '@tribune/acl';
-import { chain, type Caller } from '@tribune/pipeline';
+import { chain } from '@tribune/pipeline';
 import type { Call } from '../../../call';
-import type { KeySelection, KeyWatcher, KeyWatchers } from '../../../../core/watch/key-watchers';
+import { type KeySelection, type KeyWatchers, watcherOf } from '../../../../core/watch/key-watchers';
 
 /** The web UI sends this header. Whoever looks at a key there does not depend on it. */
 const OF_WEB_UI = 'x-tribune-ui';
-
-export const watcherOf = ({ origin: { node, address } }: Caller, { description, accessor }: Grant): KeyWatcher => ({
-  node,
-  address,
-  description: description ?? '',
-  accessor: description === undefined && accessor !== '' ? accessor : undefined,
-});
 
 /** Counts the client of a request that waits for changes of these keys, until the request ends. */
 export function countWatcher(watchers: KeyWatchers, call: Call, selection: KeySelection): void | Promise<void> {

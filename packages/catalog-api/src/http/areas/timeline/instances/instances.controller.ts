@@ -4,7 +4,7 @@ import { NAMESPACE } from '@tribune/model';
 import type { Clock } from '@tribune/platform';
 import { allTenants, latestEntryIndex, resumptionStart, type ReadTables } from '@tribune/state-store';
 import { ANY_NAMESPACE, localName, type Tenant } from '@tribune/tenancy';
-import { CATALOG } from '../../../answers/discovery';
+import { CATALOG } from '../../../../core/catalog/topics';
 import { SingleReads } from '../../../answers/single-reads';
 import type { Call } from '../../../call';
 import type { Reply } from '../../../reply';
