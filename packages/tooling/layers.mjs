@@ -1,6 +1,6 @@
-/** The top-level folders of a package's `src`, from the highest layer to the lowest. The lint rule `layers` reads this. */
+/** The folders of a package's `src`, from the highest layer to the lowest. The lint rule `layers` reads this. */
 export const LAYERS = {
-  'catalog-api': [['areas'], ['http'], ['watch']],
+  'catalog-api': [['http/areas'], ['http', 'grpc'], ['core'], ['core/watch'], ['wiring']],
   launcher: [
     ['agent'],
     ['processes'],
@@ -13,3 +13,6 @@ export const LAYERS = {
     ['components', 'host', 'supervisor'],
   ],
 };
+
+/** These top-level folders must not import each other. What both need belongs below them. */
+export const SIBLINGS = { 'catalog-api': ['http', 'grpc'] };

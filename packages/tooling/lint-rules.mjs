@@ -1,6 +1,6 @@
 // Lint rules that the linter does not include. The root's .oxlintrc.json says where they apply.
 import { dirname, relative, resolve, sep } from 'node:path';
-import { LAYERS } from './layers.mjs';
+import { LAYERS, SIBLINGS } from './layers.mjs';
 
 const reportOn = (selectors, message) => ({
   create: (context) =>
@@ -59,14 +59,20 @@ const layers = {
     const [, source, name] = /^(.*\/packages\/([^/]+)\/src)\//.exec(context.filename) ?? [];
     const folders = LAYERS[name];
     if (!folders) return {};
-    const layerOf = (top) => folders.findIndex((layer) => layer.includes(top));
-    const own = topOf(source, context.filename);
+    const layerAt = (folder) => folders.findIndex((layer) => layer.includes(folder));
+    const layerOf = (path) => {
+      const inner = layerAt(relative(source, path).split(sep).slice(0, 2).join('/'));
+      return inner < 0 ? layerAt(topOf(source, path)) : inner;
+    };
+    const [own, ownLayer] = [topOf(source, context.filename), layerOf(context.filename)];
     if (dirname(context.filename) === source) return {};
-    if (layerOf(own) < 0)
+    if (ownLayer < 0)
       return { Program: (node) => context.report({ node, message: `Give ${own} a layer in tooling/layers.mjs.` }) };
-    const isAbove = (path) =>
-      path.startsWith('.') && layerOf(topOf(source, resolve(dirname(context.filename), path))) < layerOf(own);
-    return withoutImportsOf({ test: isAbove }, `${own} must not import from a layer above it.`).create(context);
+    const siblings = SIBLINGS[name]?.includes(own) ? SIBLINGS[name].filter((other) => other !== own) : [];
+    const isForbidden = (target) => layerOf(target) < ownLayer || siblings.includes(topOf(source, target));
+    const test = (path) => path.startsWith('.') && isForbidden(resolve(dirname(context.filename), path));
+    const message = `This import leads to a higher layer or to a sibling of ${own}: see tooling/layers.mjs.`;
+    return withoutImportsOf({ test }, message).create(context);
   },
 };
 

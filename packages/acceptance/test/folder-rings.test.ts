@@ -4,12 +4,14 @@ import { dirname, join } from 'node:path';
 /** Imports of every form, types included. */
 const IMPORTED = /\b(?:from|import|require)\s*\(?\s*'(\.[^']*)'/g;
 /** These layers of `catalog-api` contain the folders that count. */
-const LAYERS = new Set(['areas', 'http']);
+const LAYERS = new Set(['core', 'http', 'http/areas']);
 
-/** A folder; a file that is in none, as it puts the folders together. */
+/** A folder; a file that is in none, or the module of a layer, as it puts the folders together. */
 function folderOf(file: string): string {
   const parts = file.split(/[\\/]/);
-  return parts.slice(0, Math.max(1, Math.min(parts.length - 1, LAYERS.has(parts[0]!) ? 2 : 1))).join('/');
+  const depth = [1, 2].filter((length) => LAYERS.has(parts.slice(0, length).join('/'))).length + 1;
+  if (parts.length === depth && file.endsWith('.module.ts')) return file;
+  return parts.slice(0, Math.max(1, Math.min(parts.length - 1, depth))).join('/');
 }
 
 /** The folders of a package that cannot be put in an order: each of them imports another one. */

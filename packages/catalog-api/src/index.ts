@@ -1,5 +1,5 @@
 /**
- * Consul's HTTP API over a view: stateless, one Nest module per area.
+ * The stateless front end: Consul's HTTP API and the public gRPC API over one core.
  * @packageDocumentation
  */
 import type * as OfflineModule from './http/areas/apply/offline';
@@ -11,21 +11,18 @@ export {
   type CatalogApiOptions,
   type CatalogApiSettings,
 } from './wiring/options';
-export type { CatalogApiCollaborators } from './collaborators';
+export type { CatalogApiCollaborators } from './core/collaborators';
 export { AuditLog, type AuditSink } from './core/calls/audit-log';
 export { auditInterceptor } from './grpc/audit-interceptor';
 export { introTokens, type CheckIntroToken, type IntroTokenSettings } from './http/areas/acl/login/intro-tokens';
-export type { PeeringAddress } from './wiring/options';
+export type { BootstrapReset, DnsRules, PeeringAddress } from './wiring/options';
 export { isEventFor } from './http/areas/event/event-filter';
 export { compileFilter } from './core/queries/filter/filter';
 export { unusableObjects } from './http/areas/snapshot/unusable-objects';
 export { instanceFilter } from './http/areas/health/instance-filter';
-export { createPublicApi, type PublicApi } from './grpc/public-api';
+export type { PublicApi } from './grpc/grpc.module';
 export { servePublicGrpc } from './grpc/serve-public-grpc';
-export { publicApiDefaults, type PublicApiOptions } from './grpc/options';
-export { Watches } from './core/watch/watches';
 export type { Directory, PlanJson } from './http/areas/apply/offline';
 
 /** Loads what the command line needs to plan and export directories. */
 export const directories = (): typeof OfflineModule => require('./http/areas/apply/offline') as typeof OfflineModule;
-export type { BootstrapReset } from './wiring/options';

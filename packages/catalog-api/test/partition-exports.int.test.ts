@@ -2,8 +2,7 @@ import { TokenResolver } from '@tribune/acl';
 import { NAMESPACE, namespaceEntryName, PARTITION, PEERING, TENANCY } from '@tribune/model';
 import { Metrics, silentLogger, systemClock, systemRandom } from '@tribune/platform';
 import { inPartition, qualify, tenant } from '@tribune/tenancy';
-import { publicApiDefaults } from '../src/grpc/options';
-import { createPublicApi } from '../src/grpc/public-api';
+import { startPublicApi } from './harness/public-api';
 import { startGuarded } from './harness/access';
 import type { Harness } from './harness/agent-harness';
 import { asking, indexOf, jsonOf, textOf, type Ask } from './harness/ask';
@@ -77,7 +76,7 @@ beforeAll(async () => {
     Date.now,
   );
   const ports = { clock: systemClock, random: systemRandom, logger: silentLogger, metrics: new Metrics() };
-  api = createPublicApi(publicApiDefaults, { state, view: state.view, access, ...ports } as never);
+  api = await startPublicApi({}, { state, view: state.view, access, ...ports } as never);
 });
 beforeEach(async () => {
   for (const partition of Object.keys(PORTS)) await register(partition);

@@ -1,7 +1,7 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
 import { ACL_KINDS, initialEntries, serverTokenCommand, TokenResolver } from '@tribune/acl';
 import { Metrics, silentLogger, systemClock, systemRandom } from '@tribune/platform';
-import { createPublicApi, publicApiDefaults } from '../src/index';
+import { startPublicApi } from './harness/public-api';
 import { startHarness, type Harness } from './harness/agent-harness';
 import { asking, jsonOf } from './harness/ask';
 import { EventReader } from './harness/event-reader';
@@ -65,7 +65,7 @@ async function openEventStream(query: string, token = secret) {
 async function openGrpcWatch() {
   const { state } = harness;
   const ports = { clock: systemClock, random: systemRandom, logger: silentLogger, metrics: new Metrics() };
-  const api = createPublicApi(publicApiDefaults, { state, view: state.view, access, ...ports } as never);
+  const api = await startPublicApi({}, { state, view: state.view, access, ...ports } as never);
   aborter.signal.addEventListener('abort', () => api.close());
   const events = api
     .kvFor(() => secret)

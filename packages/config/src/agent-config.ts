@@ -2,7 +2,7 @@ import type { CatalogApiSettings, IntroTokenSettings } from '@tribune/catalog-ap
 import type { ProfileName } from '@tribune/gossip';
 import type { RaftServerOptions } from '@tribune/raft-core';
 import type { CheckDefinition, GateChoices, ServiceDefinition } from '@tribune/model';
-import type { AgentTokenSecrets } from '@tribune/protocol';
+import type { AgentTokenSecrets, GrpcServerOptions } from '@tribune/protocol';
 import type { LogLevel, RotatingFileOptions, TlsSettings } from '@tribune/platform';
 import type { SegmentConfig } from './build/segments';
 import type { Plan } from './plan/plan';
@@ -144,7 +144,7 @@ export interface AgentConfig {
   readonly configEntries: NonNullable<RaftServerOptions['seedEntries']>;
 
   /** Of the public gRPC API. */
-  readonly grpcKeepalive: CatalogApiSettings['grpcKeepalive'];
+  readonly grpcKeepalive: GrpcServerOptions['keepalive'];
   /** `telemetry`: the names of metrics, and which there are. */
   readonly telemetry: TelemetrySettings;
   /** Where they are sent to. */

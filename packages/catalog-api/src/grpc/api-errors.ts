@@ -1,6 +1,7 @@
 import { AccessError } from '@tribune/acl';
-import { ApiError, rateLimitReason, type ApiErrorDetail } from '@tribune/protocol';
+import { ApiError, rateLimitReason, type ApiErrorDetail, RpcError } from '@tribune/protocol';
 import { ReplicaError, StateError } from '@tribune/replica';
+import { HttpError } from '@tribune/platform/http-error';
 import { HistoryError } from '../core/history/history-error';
 
 const CODES = {
@@ -34,6 +35,8 @@ export async function withApiErrors<T>(use: () => T | Promise<T>): Promise<T> {
       );
     if (thrown instanceof HistoryError)
       throw new ApiError(HISTORY_CODES[thrown.code], thrown.message, { cause: thrown });
+    // The journal's own status tells more than the 503 of HTTP.
+    if (thrown instanceof HttpError && thrown.cause instanceof RpcError) throw thrown.cause;
     const limited = rateLimitReason(thrown);
     if (limited !== undefined) throw new ApiError({ code: 'RESOURCE_EXHAUSTED' }, limited, { cause: thrown });
     if (!(thrown instanceof ReplicaError)) throw thrown;

@@ -22,6 +22,7 @@ import {
   type Revisioned,
   type Topic,
   type Watch,
+  type KeyLimits,
 } from '@tribune/protocol';
 import { succeeded } from '@tribune/replica';
 import {
@@ -67,7 +68,7 @@ export class PublicKv implements Forwarding<KvApi> {
     private readonly collaborators: {
       readonly state: PublicState;
       readonly history: KeyHistory;
-      readonly valueBytesMax: number;
+      readonly limits: KeyLimits;
     },
   ) {}
 
@@ -147,14 +148,14 @@ export class PublicKv implements Forwarding<KvApi> {
   }
 
   checkValue(value: Uint8Array): void {
-    checkValue('value', value, this.collaborators.valueBytesMax);
+    checkValue('value', value, this.collaborators.limits.kvMaxValueSize);
   }
 
   async txn(operations: readonly KvTxnOp[], { message }: Reasoned = {}): Promise<KvTxnOutcome | Forward> {
     if (operations.length === 0) throw invalidArgument('ops', 'is empty');
     if (operations.length > KV_TXN_OPERATIONS_MAX)
       throw invalidArgument('ops', `has more than ${KV_TXN_OPERATIONS_MAX} operations`);
-    operations.forEach((operation, at) => checkOperation(operation, at, this.collaborators.valueBytesMax));
+    operations.forEach((operation, at) => checkOperation(operation, at, this.collaborators.limits.kvMaxValueSize));
     const commands = operations.map((operation): TxnOperation => ({ kind: 'kv', operation }));
     return isReadOnlyTxn(commands)
       ? this.readTxn(

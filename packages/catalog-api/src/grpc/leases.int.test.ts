@@ -6,8 +6,7 @@ import type { LeaseRegistration } from '@tribune/model';
 import { connectLeases, GrpcServer, openClient, type LeaseApi, type LeasedInstance } from '@tribune/protocol';
 import { eventually, LocalState, SimClock } from '@tribune/testkit';
 import { memoryJournal } from '../../test/harness/memory-journal';
-import { publicApiDefaults } from './options';
-import { createPublicApi, type PublicApi } from './public-api';
+import { startPublicApi, type PublicApi } from '../../test/harness/public-api';
 import { servePublicGrpc } from './serve-public-grpc';
 
 interface Held {
@@ -43,8 +42,8 @@ beforeAll(async () => {
   const { view } = state;
   const journal = await memoryJournal(state);
   const ports = { clock, random: systemRandom, logger: silentLogger, metrics: new Metrics() };
-  api = createPublicApi(
-    { ...publicApiDefaults, datacenter: 'dc1', nodeName: 'n1', leaderHoldMs: 100 },
+  api = await startPublicApi(
+    { datacenter: 'dc1', nodeName: 'n1', leaderHoldMs: 100 },
     { state, view, journal, ...ports },
   );
   grpc = new GrpcServer({ address: '127.0.0.1:0', security: 'plain' }, silentLogger);

@@ -11,8 +11,7 @@ import type {
 import { createReplica, type FeedView } from '@tribune/replica';
 import { LocalState, SimClock } from '@tribune/testkit';
 import { memoryJournal } from '../../test/harness/memory-journal';
-import { publicApiDefaults } from './options';
-import { createPublicApi, type PublicApi } from './public-api';
+import { startPublicApi, type PublicApi } from '../../test/harness/public-api';
 
 const ANYBODY = (): string => '';
 
@@ -46,7 +45,7 @@ describe('the public API over a partial view', () => {
     await view.start();
     await clock.elapse(0);
     journal = await memoryJournal(state);
-    api = createPublicApi(publicApiDefaults, { ...ports, state, journal, view });
+    api = await startPublicApi({}, { ...ports, state, journal, view });
     aborter = new AbortController();
   });
   afterEach(async () => {

@@ -18,9 +18,8 @@ import {
 } from '@tribune/protocol';
 import { eventually, LocalState, SimClock } from '@tribune/testkit';
 import { memoryJournal } from '../../test/harness/memory-journal';
-import { publicApiDefaults } from './options';
 import { watchDefaults, Watches } from '../core/watch/watches';
-import { createPublicApi, type PublicApi } from './public-api';
+import { startPublicApi, type PublicApi } from '../../test/harness/public-api';
 import { servePublicGrpc } from './serve-public-grpc';
 
 const text = (value: string): Uint8Array => Buffer.from(value);
@@ -97,7 +96,7 @@ describe.each(bindings)('the public API %s', (binding) => {
 
   beforeEach(async () => {
     state = new LocalState(systemClock);
-    const options = { ...publicApiDefaults, leaderHoldMs: 50 };
+    const options = { leaderHoldMs: 50 };
     const recent = { ...watchDefaults.recent, revisionsMax: 8, idleRevisionsMax: 8 };
     watches = new Watches(
       { view: state.view, clock: systemClock, random: systemRandom },
@@ -106,7 +105,7 @@ describe.each(bindings)('the public API %s', (binding) => {
     const metrics = new Metrics();
     const ports = { clock: systemClock, random: systemRandom, logger: silentLogger, metrics };
     journal = await memoryJournal(state);
-    api = createPublicApi(options, { state, journal, view: state.view, watches, ...ports });
+    api = await startPublicApi(options, { state, journal, view: state.view, watches, ...ports });
     server = new GrpcServer({ security: 'plain', address: '127.0.0.1:0' }, silentLogger);
     servePublicGrpc(server, api, { nodeName: 'server', callers: 'applications' });
     await server.start();
@@ -395,7 +394,7 @@ describe('an agent that asks for others', () => {
     const state = new LocalState(systemClock);
     const ports = { clock: systemClock, random: systemRandom, logger: silentLogger, metrics: new Metrics() };
     const journal = await memoryJournal(state);
-    const api = createPublicApi(publicApiDefaults, { state, journal, view: state.view, ...ports });
+    const api = await startPublicApi({}, { state, journal, view: state.view, ...ports });
     const server = new GrpcServer({ security: 'plain', address: '127.0.0.1:0' }, silentLogger);
     servePublicGrpc(server, api, { nodeName: 'server', callers });
     await server.start();
@@ -415,7 +414,7 @@ describe('a call that is cancelled while it waits for its share', () => {
   it('is not run, also if an agent has passed it on', async () => {
     const state = new LocalState(systemClock);
     const ports = { clock: new SimClock(), random: systemRandom, logger: silentLogger, metrics: new Metrics() };
-    const api = createPublicApi(publicApiDefaults, { state, view: state.view, ...ports });
+    const api = await startPublicApi({}, { state, view: state.view, ...ports });
     const server = new GrpcServer({ security: 'plain', address: '127.0.0.1:0' }, silentLogger);
     const served = jest.spyOn(api, 'kvFor');
     servePublicGrpc(server, api, { nodeName: 'server', callers: 'agents' });
@@ -449,15 +448,18 @@ describe('a client that knows nothing but the proto files', () => {
   it('registers a service and watches it, with options of its own', async () => {
     const state = new LocalState(systemClock);
     const journal = await memoryJournal(state);
-    const api = createPublicApi(publicApiDefaults, {
-      state,
-      journal,
-      view: state.view,
-      clock: systemClock,
-      random: systemRandom,
-      logger: silentLogger,
-      metrics: new Metrics(),
-    });
+    const api = await startPublicApi(
+      {},
+      {
+        state,
+        journal,
+        view: state.view,
+        clock: systemClock,
+        random: systemRandom,
+        logger: silentLogger,
+        metrics: new Metrics(),
+      },
+    );
     const server = new GrpcServer({ security: 'plain', address: '127.0.0.1:0' }, silentLogger);
     servePublicGrpc(server, api, { nodeName: 'server', callers: 'applications' });
     await server.start();

@@ -33,7 +33,11 @@ export interface PublicGrpcOptions {
 const UNNAMED: Partial<Tenant> = {};
 
 /** Serves the public API over gRPC; call before the server starts. Other agents are believed for whom they ask. */
-export function servePublicGrpc(server: GrpcServer, api: PublicClient, options: PublicGrpcOptions): void {
+export function servePublicGrpc(
+  server: GrpcServer,
+  api: Omit<PublicClient, 'close'>,
+  options: PublicGrpcOptions,
+): void {
   const { discovery } = options;
   const clientOf = (
     token: string,

@@ -8,8 +8,7 @@ import { Metadata } from '@grpc/grpc-js';
 import { ClientLimits } from '@tribune/client-limits';
 import { inPartition, qualify, tenant } from '@tribune/tenancy';
 import { memoryJournal } from '../../test/harness/memory-journal';
-import { publicApiDefaults } from './options';
-import { createPublicApi } from './public-api';
+import { startPublicApi } from '../../test/harness/public-api';
 import { servePublicGrpc } from './serve-public-grpc';
 
 const A = tenant('', 'a');
@@ -70,7 +69,7 @@ beforeEach(async () => {
   const ports = { clock: systemClock, random: systemRandom, logger: silentLogger, metrics: new Metrics() };
   const clientLimits = new ClientLimits({ clock: new SimClock(), logger: silentLogger });
   clientLimits.follow(state.view);
-  api = createPublicApi(publicApiDefaults, { state, journal, view: state.view, access, clientLimits, ...ports });
+  api = await startPublicApi({}, { state, journal, view: state.view, access, clientLimits, ...ports });
   server = new GrpcServer({ security: 'plain', address: '127.0.0.1:0' }, silentLogger);
   servePublicGrpc(server, api, { nodeName: 'server', callers: 'applications', tenancy: tenancyOf(state.view) });
   await server.start();

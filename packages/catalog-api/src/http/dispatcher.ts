@@ -4,7 +4,6 @@ import { Forward, overdue, Waiting, type Pipeline, type Deadlines } from '@tribu
 import { systemClock, type Logger } from '@tribune/platform';
 import { percentDecode, Query } from '@tribune/platform/http';
 import { forwardedKeyLimits, readMessage, type KeyLimits, type ReadMessage, type Sender } from '@tribune/protocol';
-import type { View } from '@tribune/state-store';
 import type { Tenancy } from '@tribune/tenancy';
 import { auditedRequest, type AuditLog } from '../core/calls/audit-log';
 import { BrowserRules } from './browser';
@@ -24,12 +23,13 @@ import type { RequestTokens } from './request-tokens';
 import { Responder, type Exchange } from './responder';
 import type { Endpoint, Match, Router } from './router';
 import { hasDeadline } from './has-deadline';
+import type { KeyRules } from '../core/kv/key-rules';
 
 export interface DispatcherCollaborators {
   readonly pipeline: Pipeline;
   readonly forwarder: Forwarder;
   readonly deadlines: Deadlines;
-  readonly view: Pick<View, 'serverValueBytesMax'>;
+  readonly keyRules: KeyRules;
   readonly metrics: RequestMetrics;
   readonly logger: Logger;
   readonly tokens: RequestTokens;
@@ -56,7 +56,6 @@ export class Dispatcher {
   private readonly withoutTenants: Router;
   private readonly responses: Responder;
   private readonly browsers: BrowserRules;
-  private readonly keyLimits: KeyLimits;
   private readonly heads = new LargeHeads();
 
   constructor(
@@ -71,12 +70,6 @@ export class Dispatcher {
       [...options.dnsDomains, ...options.allowedHosts],
       options.responseHeaders,
     );
-    this.keyLimits = {
-      kvMaxValueSize: options.limits.kvMaxValueSize,
-      txnMaxReqLen: options.limits.txnMaxReqLen,
-      allowsAnyKey: options.disableKvKeyValidation,
-      allowsUnprintable: options.disableHttpUnprintableCharFilter,
-    };
   }
 
   dispatch(request: IncomingMessage, response: ServerResponse): void {
@@ -207,11 +200,8 @@ export class Dispatcher {
   }
 
   private keyLimitsFor({ headers }: IncomingMessage): KeyLimits {
-    const { keyLimits } = this;
-    const { isForAgents, view } = this.collaborators;
-    const { serverValueBytesMax: lowered = Infinity } = view;
-    const own = lowered < keyLimits.kvMaxValueSize ? { ...keyLimits, kvMaxValueSize: lowered } : keyLimits;
-    return isForAgents ? forwardedKeyLimits(headers, own) : own;
+    const { keyRules, isForAgents } = this.collaborators;
+    return isForAgents ? forwardedKeyLimits(headers, keyRules.own) : keyRules.own;
   }
 
   private run(exchange: Exchange, call: Call): void {

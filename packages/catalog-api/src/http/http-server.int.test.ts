@@ -83,7 +83,9 @@ describe('the end of an HTTP server', () => {
     const idle = connect(port, '127.0.0.1');
     await once(idle, 'connect');
     const closed = once(idle, 'close');
-    await doors.server.stop(() => doors.responses[0]!.end('as before'));
+    const stopped = doors.server.stop();
+    doors.responses[0]!.end('as before');
+    await stopped;
     expect((await parked).statusCode).toBe(200);
     await closed;
   });

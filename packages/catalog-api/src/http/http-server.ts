@@ -162,11 +162,8 @@ export class HttpServer implements Startable {
     return this.limits.headerBytesMax ?? HEADER_BYTES_MAX;
   }
 
-  /**
-   * Refuses new connections at once: their clients know that the request was not executed. `unpark` answers the blocking
-   * queries.
-   */
-  async stop(unpark: () => void = () => undefined): Promise<void> {
+  /** Refuses new connections at once: their clients know that the request was not executed. It waits for those in progress. */
+  async stop(): Promise<void> {
     const { servers } = this;
     this.servers = [];
     this.http2?.close();
@@ -181,7 +178,6 @@ export class HttpServer implements Startable {
     ]);
     for (const exchange of this.exchanges) exchange.retire();
     this.batch.flush();
-    unpark();
     const idle = foregroundClock.setTimer(IDLE_SHUTDOWN_MS, () => this.closeIdle(servers));
     const all = foregroundClock.setTimer(SHUTDOWN_MS, () => this.sockets.forEach((socket) => socket.destroy()));
     await closed;

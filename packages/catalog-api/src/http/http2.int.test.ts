@@ -138,6 +138,8 @@ test('at the end of the server, waiting requests are answered', async () => {
   let waiting;
   const answer = ask(await serve((_request, response) => (waiting = response)), { ':path': '/' });
   await eventually('the request', async () => waiting !== undefined);
-  await server.stop(() => waiting.end('last'));
+  const stopped = server.stop();
+  waiting.end('last');
+  await stopped;
   expect(await answer).toMatchObject({ status: 200, body: 'last' });
 });

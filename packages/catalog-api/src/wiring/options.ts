@@ -11,7 +11,7 @@ import {
   type TelemetryOptions,
 } from '@tribune/platform';
 import type { Locality } from '@tribune/model';
-import type { ComponentStatus, ControlApi, GrpcServerOptions } from '@tribune/protocol';
+import type { ComponentStatus, ControlApi } from '@tribune/protocol';
 import type { UiOptions } from './ui-options';
 
 /** A TCP port (0: the system chooses) or a Unix socket. */
@@ -87,8 +87,6 @@ export interface CatalogApiOptions {
   readonly translatesWanAddresses: boolean;
   /** Domains that the DNS server answers for, for the names of services behind an ingress gateway. */
   readonly dnsDomains: readonly string[];
-  /** For a process of its own. @default there is no DNS server */
-  readonly dnsRules?: Omit<DnsRules, 'token'>;
   readonly nodeName: string;
   /** Where the agent is, if that is known. */
   readonly locality?: Locality | undefined;
@@ -141,10 +139,6 @@ export interface CatalogApiOptions {
   readonly allowWriteFrom: readonly string[];
   /** How peered clusters reach the gRPC listeners of the servers. */
   readonly peering: PeeringAddress;
-  /** Of the public gRPC API, where it runs in the same process as HTTP. */
-  readonly grpcKeepalive?: GrpcServerOptions['keepalive'];
-  /** Connections of one client address to it (`limits.grpc_max_conns_per_client`). @default no limit */
-  readonly grpcConnectionsPerClientMax?: number;
   /** Of a server: it can contain the file `acl-bootstrap-reset`. */
   readonly dataDir?: string;
   /** A replica belongs to no node, and `nodeName` only names it. @default false */

@@ -1,5 +1,7 @@
 /** Injection tokens of the collaborators: interfaces do not exist at run time. */
 export const OPTIONS = Symbol('CatalogApiOptions');
+export const COLLABORATORS = Symbol('CatalogApiCollaborators');
+export const BUDGET = Symbol('RequestBudget');
 export const ACCESS = Symbol('AccessControl');
 export const STATE = Symbol('StateApi');
 export const JOURNAL = Symbol('JournalApi');

@@ -101,7 +101,8 @@ export class AgentFixture {
       },
     );
     await runner.start();
-    await api.start();
+    await api.core.start();
+    await api.http.start();
     const fixture: AgentFixture = new AgentFixture(api, runner, state, logger, journal);
     return fixture;
   }
@@ -111,7 +112,8 @@ export class AgentFixture {
   }
 
   async stop(): Promise<void> {
-    await this.api.stop();
+    await this.api.http.stop();
+    await this.api.core.stop();
     await this.runner.stop();
     this.state.stop();
     await this.journal.stop();

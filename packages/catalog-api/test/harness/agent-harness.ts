@@ -66,12 +66,14 @@ export async function startHarness(
     access: control,
     journal,
     authority,
-    audit,
+    audit: () => audit,
     control: { reload: async () => [], leave: async () => undefined, setToken: async () => undefined },
   });
-  await api.start();
+  await api.core.start();
+  await api.http.start();
   const stop = async (): Promise<void> => {
-    await api.stop();
+    await api.http.stop();
+    await api.core.stop();
     state.stop();
     await journal.stop();
   };

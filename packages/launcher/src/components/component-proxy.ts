@@ -2,6 +2,9 @@ import { CodedError } from '@tribune/platform';
 
 class ComponentNotRunningError extends CodedError<{ code: 'COMPONENT_NOT_RUNNING'; component: string }> {}
 
+/** Promises and Nest look for these members on any object. */
+export const PROBED = /^(then|constructor|on[A-Z].*|before[A-Z].*)$/;
+
 /**
  * Keeps references valid while a component is restarted: calls to `service` go to the current instance, and fail with
  * COMPONENT_NOT_RUNNING while there is none.
@@ -12,9 +15,8 @@ export class ComponentProxy<T extends object> {
 
   constructor(private readonly component: string) {
     this.service = new Proxy({} as T, {
-      get: (_, key) => {
-        // `await` and inspectors read these from any object.
-        if (key === 'then' || typeof key === 'symbol') return undefined;
+      get: (empty, key) => {
+        if (typeof key === 'symbol' || (!this.current && PROBED.test(key))) return empty[key as keyof T];
         const target = this.target;
         const value = target[key as keyof T];
         return typeof value === 'function' ? (value as (...args: unknown[]) => unknown).bind(target) : value;

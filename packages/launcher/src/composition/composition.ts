@@ -4,7 +4,7 @@ import type { AgentControl } from '@tribune/catalog-api';
 import type { ClientLimits } from '@tribune/client-limits';
 import type { AgentConfig, PieceName } from '@tribune/config';
 import type { QueryLimit } from '@tribune/dns-gateway';
-import type { GatewayRoutes, RemoteCatalogs } from '@tribune/federation';
+import type { GatewayRoutes } from '@tribune/federation';
 import type { BoundSocket, Clock, LogSource, Metrics, Random, SocketName, Telemetry } from '@tribune/platform';
 import type {
   AgentApi,
@@ -149,7 +149,6 @@ export interface ClientPlane extends DataPlane {
   readonly permits?: Permits | undefined;
   /** What this agent answers while none of them responds. */
   readonly stored?: StoredAnswers | undefined;
-  readonly remote?: RemoteCatalogs;
   /** The way to the servers of other datacenters. @default their addresses */
   readonly gateways?: GatewayRoutes | undefined;
   /** What configures Envoy proxies. Undefined: nothing does. */

@@ -1,7 +1,7 @@
 import type { AgentConfig } from '@tribune/config';
 import { dnsBoundsDefaults, type DnsGatewayOptions, type DnsSettings } from '@tribune/dns-gateway';
 import { joinHostPort } from '@tribune/platform';
-import type { CatalogApiSettings } from '@tribune/catalog-api';
+import type { DnsRules } from '@tribune/catalog-api';
 
 const seconds = (ms: number): number => Math.floor(ms / 1000);
 const withoutDot = (domain: string): string => domain.replace(/\.$/, '').toLowerCase();
@@ -23,7 +23,7 @@ export function dnsOptionsOf(config: AgentConfig): DnsGatewayOptions {
 }
 
 /** What explanations of answers need to know; undefined without a DNS server. */
-export function dnsRulesOf(config: AgentConfig): CatalogApiSettings['dnsRules'] {
+export function dnsRulesOf(config: AgentConfig): Omit<DnsRules, 'token'> | undefined {
   if (config.dns.length === 0) return undefined;
   const { onlyPassing, aRecordLimit, udpAnswerLimit, locality } = dnsSettingsOf(config);
   return { onlyPassing, aRecordLimit, udpAnswerLimit, locality: locality ?? undefined };

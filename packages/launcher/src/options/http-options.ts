@@ -3,7 +3,7 @@ import { debugConfigOf, grpcPortsOf, sizeLimitsOf, telemetryOptionsOf, type Agen
 import type { AgentIdentity } from './identity';
 import { CONSUL_VERSION } from '@tribune/platform';
 import { checkNetworksOf } from './check-networks';
-import { dnsOptionsOf, dnsRulesOf } from './dns-options';
+import { dnsOptionsOf } from './dns-options';
 import { rpcRateOf } from './rpc-rate';
 
 export function httpOptionsOf(config: AgentConfig, { nodeId }: AgentIdentity): CatalogApiSettings {
@@ -17,7 +17,6 @@ export function httpOptionsOf(config: AgentConfig, { nodeId }: AgentIdentity): C
     primaryDatacenter: config.primaryDatacenter,
     translatesWanAddresses: config.keys.translate_wan_addrs,
     dnsDomains: [domain, altDomain].filter((one) => one !== ''),
-    dnsRules: dnsRulesOf(config),
     nodeName: config.nodeName,
     locality: config.locality,
     segment: config.segment,
@@ -73,8 +72,6 @@ export function httpOptionsOf(config: AgentConfig, { nodeId }: AgentIdentity): C
     allowWriteFrom: httpConfig.allow_write_http_from,
     checkNetworks: checkNetworksOf(config),
     enableDebug: config.keys.enable_debug,
-    grpcKeepalive: config.grpcKeepalive,
-    grpcConnectionsPerClientMax: limits.grpc_max_conns_per_client,
     debugConfig: debugConfigOf(config),
   };
 }

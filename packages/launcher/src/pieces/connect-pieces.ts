@@ -68,6 +68,7 @@ export function connectPieces(input: CompositionInput): Composition {
   const listeners = new Map(pieces.map(([name, piece]) => [name, listenerOf(input, name, piece)]));
   return {
     components: [
+      catalog.first ?? [],
       ...(plan.metricsOf.length > 0
         ? [(require('./metrics-elsewhere') as typeof MetricsModule).metricsElsewhere(input, plan.metricsOf)]
         : []),

@@ -20,7 +20,7 @@ import type { DnsPiece } from './piece';
 import { ProbedTenancy } from '../access/probed-tenancy';
 
 export interface DnsNeeds {
-  readonly api: () => PublicClient;
+  readonly api: () => Pick<PublicClient, 'catalogFor'>;
   /** For queries without a token of their own. */
   readonly catalogFor: (token: () => string) => CatalogApi;
   readonly tenancy?: TenancySwitch | undefined;

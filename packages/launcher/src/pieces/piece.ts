@@ -57,7 +57,9 @@ export interface HealthPiece extends Piece {
 }
 
 export interface CatalogPiece extends Piece {
-  readonly api: () => PublicClient;
+  /** It starts before the components of all pieces, and stops after them. */
+  readonly first?: Component;
+  readonly api: () => Omit<PublicClient, 'close'>;
   /** For the DNS gateway of the same process. @default the catalog of `api` */
   readonly dnsCatalogFor?: (token: () => string) => CatalogApi;
   /** Adds what other agents ask a server for, besides the state. */

@@ -1,12 +1,5 @@
 import { NO_ACCESS_CONTROL } from '@tribune/acl';
-import {
-  auditInterceptor,
-  AuditLog,
-  servePublicGrpc,
-  type AuditSink,
-  type CatalogApi,
-  type PublicApi,
-} from '@tribune/catalog-api';
+import { auditInterceptor, AuditLog, servePublicGrpc, type AuditSink, type CatalogApi } from '@tribune/catalog-api';
 import { sizeLimitsOf, type ListenAddress } from '@tribune/config';
 import { defaultIntentionOf } from '@tribune/model';
 import {
@@ -24,10 +17,8 @@ import { isOfThisMachine, publicGrpcListeners, type PublicGrpc } from './grpc-li
 import type { CatalogNeeds } from './catalog-api';
 
 export interface PublicGrpcNeeds extends CatalogNeeds {
-  readonly api: PublicApi;
+  readonly api: CatalogApi;
   readonly audit: AuditSink | undefined;
-  /** For peered clusters. Throws before it has started. */
-  readonly running: () => CatalogApi;
   readonly connectionsMax: () => number;
   /** Of Envoy proxies. */
   readonly streams: { count: number };
@@ -41,16 +32,16 @@ export function publicGrpc(
   { config, ports, security, head, control }: CompositionInput,
   needs: PublicGrpcNeeds,
 ): PublicGrpc {
-  const { state, membership, dns, api, audit, running, connectionsMax, streams } = needs;
+  const { state, membership, dns, api, audit, connectionsMax, streams } = needs;
   const { access = NO_ACCESS_CONTROL, discovery } = state.clients;
   const { nodeName, partition } = config;
   const logger = ports.logger.child('grpc');
   const members = new MembershipService({ api: membership, logger });
   const canServe = async (service: string, patienceMs: number): Promise<boolean> =>
-    control.readiness?.().ready !== false && (!NEEDS_LEADER.has(service) || api.hasLeader(patienceMs));
+    control.readiness?.().ready !== false && (!NEEDS_LEADER.has(service) || api.publicApi.hasLeader(patienceMs));
   const serve = (one: GrpcServer, address: ListenAddress): void => {
     one.health.follow(canServe);
-    servePublicGrpc(one, api, {
+    servePublicGrpc(one, api.publicApi, {
       nodeName,
       partition,
       defaultIntention: defaultIntentionOf(config),
@@ -61,7 +52,7 @@ export function publicGrpc(
     if (config.mode === 'server') {
       one.add(
         PEER_STREAM_SERVICE,
-        peerStreamService(() => running().peerCalls),
+        peerStreamService(() => api.peerCalls),
         { isForPeers: true },
       );
     }

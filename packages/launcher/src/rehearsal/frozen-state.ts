@@ -1,8 +1,6 @@
 import { unavailable, type StateApi } from '@tribune/protocol';
 import type { View } from '@tribune/state-store';
-
-/** Promises and Nest look for these members on any object. */
-const PROBED = /^(then|constructor|on[A-Z].*|before[A-Z].*)$/;
+import { PROBED } from '../components/component-proxy';
 
 /** Returns an interface of a part that a rehearsal does not run. All its methods reject, except those that are given. */
 export function absent<Api extends object>(part: string, given: Partial<Api> = {}): Api {

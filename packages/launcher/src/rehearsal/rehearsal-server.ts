@@ -2,7 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { NO_ACCESS_CONTROL, TokenResolver } from '@tribune/acl';
-import { createCatalogApi, createPublicApi, publicApiDefaults } from '@tribune/catalog-api';
+import { createCatalogApi } from '@tribune/catalog-api';
 import type { AgentConfig } from '@tribune/config';
 import { createDnsGateway } from '@tribune/dns-gateway';
 import { Datacenters, noRemoteCatalogs } from '@tribune/federation';
@@ -42,7 +42,7 @@ export async function withRehearsalServer<Result>(
   const directory = await mkdtemp(join(tmpdir(), 'tribune-'));
   try {
     const socketPath = localSocket(directory, 'http');
-    const { parts, dns } = compose(configLike(options.agent, directory), socketPath, options);
+    const { parts, dns } = await compose(configLike(options.agent, directory), socketPath, options);
     await parts.start();
     return await use({ socketPath, answerDns: async (message) => dns.answer(message, 'tcp', '') }).finally(() =>
       parts.stop(),
@@ -52,8 +52,8 @@ export async function withRehearsalServer<Result>(
   }
 }
 
-function compose(config: AgentConfig, socketPath: string, { view, managementToken, dnsToken }: RehearsalOptions) {
-  const { datacenter, primaryDatacenter, nodeName, accessControl } = config;
+async function compose(config: AgentConfig, socketPath: string, { view, managementToken, dnsToken }: RehearsalOptions) {
+  const { datacenter, primaryDatacenter, accessControl } = config;
   const ports = { clock: systemClock, random: systemRandom, logger: silentLogger, metrics: new Metrics() };
   const isSecondary = primaryDatacenter !== datacenter;
   const resolver = { ...accessControl, datacenter, isSecondary, serviceSecret: managementToken };
@@ -67,7 +67,7 @@ function compose(config: AgentConfig, socketPath: string, { view, managementToke
     remote: noRemoteCatalogs(datacenter),
   };
   const dnsOptions = dnsOptionsOf(config);
-  const http = createCatalogApi(
+  const api = createCatalogApi(
     { ...httpOptionsOf(config, { nodeId: '', dataPath: '' }), http: [{ path: socketPath }] },
     {
       ...shared,
@@ -79,11 +79,11 @@ function compose(config: AgentConfig, socketPath: string, { view, managementToke
       logSource: absent<LogSource>('log'),
     },
   );
-  const api = createPublicApi({ ...publicApiDefaults, datacenter, nodeName }, { ...shared, metrics: new Metrics() });
+  await api.core.start();
   const dns = createDnsGateway(
     { ...dnsOptions, addresses: [] },
-    { ...shared, catalog: api.dnsCatalogFor(() => dnsToken) },
+    { ...shared, catalog: api.publicApi.dnsCatalogFor(() => dnsToken) },
   );
-  const closing = { start: async () => undefined, stop: async () => api.close() };
-  return { parts: inSequence([shared.tenancy, http, closing, dns]), dns };
+  const closing = { start: async () => undefined, stop: () => api.core.stop() };
+  return { parts: inSequence([closing, shared.tenancy, api.http, dns]), dns };
 }

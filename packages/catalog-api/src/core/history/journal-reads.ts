@@ -1,7 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { HttpError } from '@tribune/platform/http-error';
-import { RpcError, type JournalApi, type JournalPage, type JournalQuery } from '@tribune/protocol';
-import { httpErrorOf } from '../../http/http-error';
+import { RpcError, type JournalApi, type JournalPage, type JournalQuery, httpErrorOfRpc } from '@tribune/protocol';
 import { JOURNAL } from '../../wiring/tokens';
 
 /** The journal, for requests. */
@@ -19,7 +18,7 @@ export class JournalReads implements JournalApi {
       return await this.api.read(query, token, signal);
     } catch (error) {
       // Everything else says what is wrong with the request.
-      const isUnavailable = error instanceof RpcError && httpErrorOf(error)?.status === 500;
+      const isUnavailable = error instanceof RpcError && httpErrorOfRpc(error)?.status === 500;
       throw isUnavailable
         ? new HttpError(503, `The journal cannot be read: ${error.message}`, { cause: error })
         : error;

@@ -1,4 +1,41 @@
 import { percentDecode } from '@tribune/platform/http';
+import { Inject, Injectable } from '@nestjs/common';
+import { valueLimitOf, type KeyLimits, type Sender } from '@tribune/protocol';
+import type { View } from '@tribune/state-store';
+import type { CatalogApiOptions } from '../../wiring/options';
+import { OPTIONS, VIEW } from '../../wiring/tokens';
+
+/** The keys and values that this agent accepts, over HTTP and gRPC alike. */
+@Injectable()
+export class KeyRules {
+  private readonly configured: KeyLimits;
+
+  constructor(
+    @Inject(OPTIONS) options: CatalogApiOptions,
+    @Inject(VIEW) private readonly view: View,
+  ) {
+    this.configured = {
+      kvMaxValueSize: options.limits.kvMaxValueSize,
+      txnMaxReqLen: options.limits.txnMaxReqLen,
+      allowsAnyKey: options.disableKvKeyValidation,
+      allowsUnprintable: options.disableHttpUnprintableCharFilter,
+    };
+  }
+
+  /** A limit of values that the servers have lowered holds here, too. */
+  get own(): KeyLimits {
+    const { configured, view } = this;
+    const { serverValueBytesMax: lowered = Infinity } = view;
+    return lowered < configured.kvMaxValueSize ? { ...configured, kvMaxValueSize: lowered } : configured;
+  }
+
+  /** Returns the limits of a call that another agent may have forwarded with its own. */
+  of(sender: Sender | undefined): KeyLimits {
+    const { own } = this;
+    if (sender?.valueBytesMax === undefined) return own;
+    return { ...own, kvMaxValueSize: valueLimitOf(sender.valueBytesMax, own.kvMaxValueSize) };
+  }
+}
 
 /**
  * What is wrong with a key that a transaction stores. Reads and deletions still reach the keys that were stored without this check.
@@ -19,5 +56,4 @@ export function problemOf(key: string): string | undefined {
 }
 
 const SPACES = 'invalid key name, leading/trailing spaces are not allowed';
-
 const TRAVERSAL = 'invalid key name, path traversal is not allowed';

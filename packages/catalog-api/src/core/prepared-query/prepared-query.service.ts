@@ -1,39 +1,26 @@
 import { Inject, Injectable } from '@nestjs/common';
-import { enforceEntry, lacksAmong, may, lackOf, toRead, toWrite, VisibleTables, type Grant } from '@tribune/acl';
+import { enforceEntry, VisibleTables } from '@tribune/acl';
 import { PeerReads, type RemoteCatalogs } from '@tribune/federation';
-import { tokenAbroad, withWanAddresses } from '@tribune/pipeline/forwarding';
+import { tokenAbroad } from '@tribune/pipeline/forwarding';
 import type { PreparedQuery, ServiceQuery } from '@tribune/http-api';
 import { answeredHere, Forward, TO_SERVER, type Caller } from '@tribune/pipeline';
 import type { Clock, Logger, Random } from '@tribune/platform';
-import { HttpError, notFound, serverError } from '@tribune/platform/http-error';
+import { serverError } from '@tribune/platform/http-error';
 import { instanceWithoutCredentials, PREPARED_QUERY, type CheckServiceNode } from '@tribune/model';
 import type { Topic } from '@tribune/protocol';
 import { encodeConditions, EntryWrites, type Requester } from '@tribune/replica';
 import { entries, inTenant, malformedUuid, thresholdNamed, type ReadTables, type View } from '@tribune/state-store';
-import {
-  conflictOf,
-  findQuery,
-  isAboveQuery,
-  isTemplate,
-  stored,
-  type StoredQuery,
-} from '@tribune/state-store/prepared-queries';
+import { conflictOf, findQuery, isAboveQuery, type StoredQuery } from '@tribune/state-store/prepared-queries';
 import { inDefaultTenant, inPartition, NO_NAME, tenantOf, unscoped, type StoredName } from '@tribune/tenancy';
-import type { Evaluated } from '../../http/answers/content';
-import type { Once } from '../../http/answers/reads';
 import { readRows, type ReadingCall } from '../calls/row-reader';
-import { healthJson } from '../../http/areas/health/health.json';
-import { protectionHeaders } from '../../http/areas/health/health.service';
 import type { QueryResources } from '../queries/query-run';
 import { CLOCK, LOGGER, OPTIONS, QUERY_RESOURCES, RANDOM, REMOTE_CATALOGS, VIEW } from '../../wiring/tokens';
-import { preparedQueryJson, serviceOf } from './definition';
-import { isToldOfHidden } from '../calls/read-access';
+import { serviceOf } from './definition';
 import { requireIndex } from '../calls/refusals';
 import { instanceTopics } from '../catalog/topics';
 import { executeQuery, hasHealthy, rowsIndex, selectImported, sortedNear } from './execution';
 import { hasFailover, QueryFailover, searchGroup, type FailoverRequest, type Located } from './failover';
 import { problemOf, templateProblem } from './problem';
-import { tenantJson } from '../../http/tenant-json';
 import { groupPlaces, NO_GROUP } from '../catalog/sameness';
 import { tablesWith } from '../catalog/imports';
 
@@ -90,31 +77,9 @@ export class PreparedQueryService {
       readonly nodeName: string;
       readonly datacenter: string;
       readonly segment?: string;
-      readonly translatesWanAddresses?: boolean;
     },
   ) {
     this.failover = new QueryFailover(remote, { clock, logger });
-  }
-
-  list(tables: ReadTables, grant: Grant, hasTenants: boolean): Evaluated {
-    const { index, watch, value } = entries(tables, PREPARED_QUERY);
-    const all = value.map(stored);
-    const hidden = all.filter(({ query }) => isNamed(query) && !listsQuery(grant, query));
-    const needed = hidden.map(({ query }) => toRead.query(query.Name));
-    const lacks = () => lacksAmong(grant.authorizer, needed);
-    const rows = all.filter(({ query }) => listsQuery(grant, query)).map((one) => visibleJson(one, grant, hasTenants));
-    return { index, watch, isFiltered: () => hidden.length > 0, lacks, content: { kind: 'json', value: rows } };
-  }
-
-  get(tables: ReadTables, id: string, grant: Grant, hasTenants: boolean): Evaluated {
-    const malformed = malformedUuid(id);
-    if (malformed !== undefined) throw serverError(`failed prepared query lookup: ${malformed}`);
-    const { index, watch } = entries(tables, PREPARED_QUERY);
-    const row = tables.entries.get(PREPARED_QUERY, unscoped(id));
-    if (!row) throw notFound('Query not found');
-    const found = stored(row);
-    enforceRead(grant, found.query);
-    return { index, watch, content: { kind: 'json', value: [visibleJson(found, grant, hasTenants)] } };
   }
 
   /** Returns the new query's id. */
@@ -141,45 +106,6 @@ export class PreparedQueryService {
       },
       by,
     );
-  }
-
-  async explain(idOrName: string, isStale: boolean, call: ReadingCall, hasTenants: boolean): Promise<Once | Forward> {
-    const found = await this.find(call, idOrName, isStale);
-    if (found instanceof Forward) return found;
-    const grant = await call.caller.grant();
-    if (!found) throw notFound('Query not found');
-    enforceRead(grant, found.query);
-    return { index: found.index, value: { Query: visibleJson(found, grant, hasTenants) } };
-  }
-
-  async execute(
-    idOrName: string,
-    execution: Execution,
-    isStale: boolean,
-    call: ReadingCall,
-    hasTenants: boolean,
-  ): Promise<(Once & { readonly conditions: string }) | Forward> {
-    const executed = await this.run(idOrName, execution, isStale, call);
-    if (executed instanceof Forward) return executed;
-    if (!executed) throw notFound('Query not found');
-    const { index, query, instances, datacenter, peer, failovers } = executed;
-    const nodes = instances.map((row) => healthJson(row, hasTenants));
-    const translates = this.local.translatesWanAddresses && datacenter !== this.local.datacenter;
-    return {
-      index,
-      headers: protectionHeaders(instances),
-      conditions: this.conditionsOf(executed),
-      isFiltered: executed.isFiltered && isToldOfHidden(await call.caller.grant()),
-      value: {
-        Service: query.Service.Service,
-        ...tenantJson(tenantOf(instances[0]?.service.service ?? serviceOf(query.Service) ?? NO_NAME), hasTenants),
-        Nodes: translates ? nodes.map(withWanAddresses) : nodes,
-        DNS: query.DNS,
-        Datacenter: datacenter,
-        PeerName: peer,
-        Failovers: failovers,
-      },
-    };
   }
 
   /** Returns what a client agent needs to keep a stored result up to date. */
@@ -315,7 +241,7 @@ export class PreparedQueryService {
     });
   }
 
-  private find(
+  find(
     call: ReadingCall,
     idOrName: string,
     isStale: boolean,
@@ -362,26 +288,6 @@ export class PreparedQueryService {
       by,
     );
   }
-}
-
-const isNamed = (query: PreparedQuery): boolean => query.Name !== '' || isTemplate(query);
-
-/** Queries without a name are listed only for management tokens. */
-function listsQuery({ authorizer }: Grant, query: PreparedQuery): boolean {
-  return may(authorizer, toWrite.acl()) || (isNamed(query) && may(authorizer, toRead.query(query.Name)));
-}
-
-/** Who knows the id of a query without a name may read it. */
-function enforceRead(grant: Grant, query: PreparedQuery): void {
-  if (!isNamed(query) || listsQuery(grant, query)) return;
-  grant.noteLacks?.([lackOf(toRead.query(query.Name))]);
-  throw new HttpError(403, 'Permission denied');
-}
-
-/** Only management tokens see the token of a query. */
-function visibleJson({ query, row }: StoredQuery, { authorizer }: Grant, hasTenants: boolean): object {
-  const isHidden = query.Token !== '' && !may(authorizer, toWrite.acl());
-  return preparedQueryJson(isHidden ? { ...query, Token: '<hidden>' } : query, row, hasTenants);
 }
 
 function requireExisting(tables: ReadTables, id: string): void {

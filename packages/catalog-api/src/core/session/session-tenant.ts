@@ -1,13 +1,27 @@
 import { toRead } from '@tribune/acl';
 import type { Session, Unindexed } from '@tribune/model';
-import { isDefaultTenant, qualify, shownName, unscoped, type Local, type Tenant } from '@tribune/tenancy';
-import type { Call } from '../../http/call';
+import {
+  isDefaultTenant,
+  qualify,
+  shownName,
+  unscoped,
+  type Local,
+  type Tenant,
+  type StoredName,
+} from '@tribune/tenancy';
+import type { Caller } from '@tribune/pipeline';
+import type { NamedTenant } from '../calls/named-tenant';
 
 /** What sessions need to know of a request, over HTTP or gRPC. */
-export type SessionCall = Pick<
-  Call,
-  'caller' | 'agentNode' | 'hasTenants' | 'tenant' | 'tenantWith' | 'qualify' | 'qualifyNode'
->;
+export interface SessionCall {
+  readonly caller: Caller;
+  readonly agentNode: string;
+  readonly hasTenants: boolean;
+  readonly tenant: Tenant;
+  tenantWith(body: NamedTenant): Tenant;
+  qualify(name: string, tenant?: Tenant): StoredName;
+  qualifyNode(name: string, tenant?: Tenant): StoredName;
+}
 
 /** Gives a new session its tenant and its stored names. The state machine finds out which of its `nodeChecks` are of services. */
 export async function sessionIn(

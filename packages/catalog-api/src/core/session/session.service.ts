@@ -1,12 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { toWrite } from '@tribune/acl';
-import {
-  formatGoDuration,
-  goDurationProblem,
-  parseGoDuration,
-  sessionRecord,
-  type SessionRequest,
-} from '@tribune/http-api';
+import { formatGoDuration, goDurationProblem, parseGoDuration, type SessionRequest } from '@tribune/http-api';
 import type { Random } from '@tribune/platform';
 import { notFound, serverError } from '@tribune/platform/http-error';
 import {
@@ -20,17 +14,8 @@ import {
 } from '@tribune/model';
 import { permissionDeniedReason, renewAndRead, type SessionRenewal, type StateApi } from '@tribune/protocol';
 import { Fence, Writes } from '@tribune/replica';
-import {
-  decodeDeltas,
-  nodeSessions,
-  partitionNames,
-  session,
-  sessions,
-  type ReadTables,
-  type View,
-} from '@tribune/state-store';
+import { decodeDeltas, partitionNames, type View } from '@tribune/state-store';
 import { DEFAULT_TENANT, isSameTenant, type StoredName } from '@tribune/tenancy';
-import type { Evaluated } from '../../http/answers/content';
 import { noClusterLeader } from '../calls/refusals';
 import type { CatalogApiOptions } from '../../wiring/options';
 import { OPTIONS, RANDOM, STATE, VIEW } from '../../wiring/tokens';
@@ -52,21 +37,6 @@ export class SessionService {
     @Inject(VIEW) private readonly view: View,
     @Inject(OPTIONS) private readonly options: Pick<CatalogApiOptions, 'datacenter' | 'sessionTtlMinNs'>,
   ) {}
-
-  info(tables: ReadTables, id: string, hasTenants: boolean): Evaluated {
-    const { index, watch, value } = session(tables, id);
-    return { index, watch, content: { kind: 'json', value: value ? [sessionRecord.print(value, hasTenants)] : [] } };
-  }
-
-  onNode(tables: ReadTables, node: StoredName, hasTenants: boolean): Evaluated {
-    const { index, watch, value } = nodeSessions(tables, node);
-    return { index, watch, content: { kind: 'json', value: value.map((one) => sessionRecord.print(one, hasTenants)) } };
-  }
-
-  all(tables: ReadTables, hasTenants: boolean): Evaluated {
-    const { index, watch, value } = sessions(tables);
-    return { index, watch, content: { kind: 'json', value: value.map((one) => sessionRecord.print(one, hasTenants)) } };
-  }
 
   /** Creates a session. Returns its id. */
   async create(request: GivenSession, call: SessionCall): Promise<string> {
@@ -127,11 +97,6 @@ export class SessionService {
     return this.writes.ask({ type: 'session-destroy', id }, call.caller);
   }
 
-  /** A list with the renewed session. */
-  async renew(id: string, call: SessionCall): Promise<unknown> {
-    return printed(await this.renewed(id, call), call);
-  }
-
   /** The list is empty if the session has ended right after its renewal. */
   async renewed(id: string, call: SessionCall): Promise<readonly Session[]> {
     const { outcome, rows } = await this.renewAtLeader(id, call);
@@ -149,11 +114,11 @@ export class SessionService {
   }
 
   /** A client agent with ACLs has no sessions. Resolves with undefined if only a server's HTTP API knows the response. */
-  async renewInPlaceOfServers(id: string, call: SessionCall): Promise<unknown[] | undefined> {
+  async renewInPlaceOfServers(id: string, call: SessionCall): Promise<readonly Session[] | undefined> {
     try {
       const { rows } = await this.renewAtLeader(id, call);
       const found = rows && sessionsIn(rows);
-      return found?.every((row) => isOwn(row, call)) ? printed(found, call) : undefined;
+      return found?.every((row) => isOwn(row, call)) ? found : undefined;
     } catch (error) {
       // A server may still find the token in the primary datacenter.
       if (permissionDeniedReason(error) !== undefined) return undefined;
@@ -202,9 +167,6 @@ const sessionsIn = (rows: Uint8Array): readonly Session[] =>
   decodeDeltas(rows).flatMap((delta) => (delta.table === 'sessions' ? [delta.row] : []));
 
 const isOwn = ({ tenant = DEFAULT_TENANT }: Session, call: SessionCall): boolean => isSameTenant(tenant, call.tenant);
-
-const printed = (rows: readonly Session[], { hasTenants }: SessionCall): unknown[] =>
-  rows.map((row) => sessionRecord.print(row, hasTenants));
 
 /** Checks of the legacy `Checks` are added, unless they are its default. An empty list means no checks. */
 function nodeChecksOf({ olderChecks: older, nodeChecks: given }: GivenSession): readonly string[] | null {

@@ -106,7 +106,7 @@ test('a query that fails releases those who wait', async () => {
 
 test('an answer that nobody asks for any more is let go, one that is waited on stays', async () => {
   const { clock, parking, wait, question, put, current } = scene();
-  await parking.start();
+  parking.onModuleInit();
   put('one');
   const answer = await current();
   const waiting = wait(question, answer, answer.index, 1_000_000, STAYS);
@@ -116,6 +116,6 @@ test('an answer that nobody asks for any more is let go, one that is waited on s
   await waiting;
   clock.advance(120_000);
   expect(parking.responses.size).toBe(0);
-  await parking.stop();
+  parking.onApplicationShutdown();
   expect(clock.pending).toBe(0);
 });

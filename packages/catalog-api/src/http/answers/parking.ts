@@ -1,6 +1,7 @@
 import { FairRoom } from '@tribune/client-limits';
-import type { Clock, Startable, Timer } from '@tribune/platform';
+import type { Clock, Timer } from '@tribune/platform';
 import { isTenancySwitch, type View } from '@tribune/state-store';
+import type { BeforeApplicationShutdown, OnApplicationShutdown, OnModuleInit } from '@nestjs/common';
 import type { CachedResponse, Waiter } from './cached-response';
 import { ResponseCache, type CacheLimits, type SharedQuery } from './response-cache';
 import type { QueryResources } from '../../core/queries/query-run';
@@ -20,7 +21,7 @@ const UNUSED_MS = 30_000;
  * Blocking queries. Requests that wait for the same change share a response. When its rows change, the next response is evaluated
  * and encoded once and sent to all of them, for {@link SEND_MS} per turn of the event loop.
  */
-export class Parking implements Startable {
+export class Parking implements OnModuleInit, BeforeApplicationShutdown, OnApplicationShutdown {
   readonly responses: ResponseCache;
   /** Counts the waiting requests of each tenant and token. */
   readonly room = new FairRoom();
@@ -40,7 +41,7 @@ export class Parking implements Startable {
     this.responses = new ResponseCache(view, limits, resources, (query, response) => this.supersede(query, response));
   }
 
-  async start(): Promise<void> {
+  onModuleInit(): void {
     this.sweep ??= this.scheduleSweep();
     // No request will ask for the responses of the switch's former position again.
     this.unfollow ??= this.view.follow(
@@ -49,7 +50,7 @@ export class Parking implements Startable {
     );
   }
 
-  async stop(): Promise<void> {
+  onApplicationShutdown(): void {
     this.sweep?.cancel();
     this.sweep = undefined;
     this.unfollow?.();
@@ -70,7 +71,7 @@ export class Parking implements Startable {
   }
 
   /** Answers all with the current state. Clients then repeat their query on another server. */
-  releaseAll(): void {
+  beforeApplicationShutdown(): void {
     for (const waiter of this.waiting) waiter.release(waiter.latest);
   }
 

@@ -1,4 +1,4 @@
-import type { ModuleMetadata } from '@nestjs/common';
+import { Module } from '@nestjs/common';
 import { AclReads } from './acl-reads';
 import { AclWrites } from './acl-writes';
 import { BootstrapController } from './bootstrap.controller';
@@ -19,7 +19,7 @@ import { TemplatedPolicyController } from './templated-policy.controller';
 import { TokenController } from './token.controller';
 import { TokenService } from './token.service';
 
-export const aclArea: ModuleMetadata = {
+@Module({
   controllers: [
     AuthMethodController,
     BindingRuleController,
@@ -35,4 +35,6 @@ export const aclArea: ModuleMetadata = {
     TokenController,
   ],
   providers: [AclReads, AclWrites, TokenService, Verifiers, LoginService, ResetFile, BootstrapService],
-};
+  exports: [AclReads],
+})
+export class AclModule {}

@@ -1,4 +1,4 @@
-import type { ModuleMetadata } from '@nestjs/common';
+import { Module } from '@nestjs/common';
 import { AgentChecksController } from './agent-checks.controller';
 import { AgentHealthController } from './agent-health.controller';
 import { AgentMembersController } from './agent-members.controller';
@@ -10,7 +10,7 @@ import { LocalAccess } from './local-access';
 import { LocalBlocking } from './local-blocking';
 import { LocalServices } from './local-services';
 
-export const agentArea: ModuleMetadata = {
+@Module({
   controllers: [
     AgentSelfController,
     AgentMembersController,
@@ -20,4 +20,5 @@ export const agentArea: ModuleMetadata = {
     AgentTokenController,
   ],
   providers: [AgentSelfService, LocalAccess, LocalServices, LocalBlocking],
-};
+})
+export class AgentModule {}

@@ -1,8 +1,6 @@
-import type { ModuleMetadata } from '@nestjs/common';
+import { Module } from '@nestjs/common';
 import { CatalogController } from './catalog.controller';
 import { CatalogService } from './catalog.service';
 
-export const catalogArea: ModuleMetadata = {
-  controllers: [CatalogController],
-  providers: [CatalogService],
-};
+@Module({ controllers: [CatalogController], providers: [CatalogService] })
+export class CatalogModule {}

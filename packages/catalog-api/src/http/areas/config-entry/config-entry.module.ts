@@ -1,4 +1,4 @@
-import type { ModuleMetadata } from '@nestjs/common';
+import { Module } from '@nestjs/common';
 import { ConfigEntryController } from './config-entry.controller';
 import { ConfigEntryService } from './config-entry.service';
 import { DiscoveryChainController } from './discovery-chain.controller';
@@ -9,7 +9,8 @@ import { EntryHistory } from './entry-history';
 import { IntentionService } from './intention.service';
 import { PastEntries } from './past-entries';
 
-export const configEntryArea: ModuleMetadata = {
+@Module({
   controllers: [ConfigEntryController, DiscoveryChainController, ExportedServicesController, IntentionController],
   providers: [EntryChanges, ConfigEntryService, EntryHistory, PastEntries, IntentionService],
-};
+})
+export class ConfigEntryModule {}

@@ -1,4 +1,4 @@
-import type { ModuleMetadata } from '@nestjs/common';
+import { Module } from '@nestjs/common';
 import type { Clock, Metrics, Random } from '@tribune/platform';
 import type { AuthorityApi } from '@tribune/protocol';
 import { LeafCertificates, leafMetrics } from '@tribune/replica';
@@ -12,7 +12,7 @@ import { IntermediateController } from './intermediate.controller';
 import { LeafController } from './leaf.controller';
 import { RejectionsController } from './rejections.controller';
 
-export const connectArea: ModuleMetadata = {
+@Module({
   controllers: [
     AuthorizeController,
     CertificateRootsController,
@@ -33,4 +33,5 @@ export const connectArea: ModuleMetadata = {
       },
     },
   ],
-};
+})
+export class ConnectModule {}

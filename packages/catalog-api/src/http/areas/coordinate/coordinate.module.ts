@@ -1,8 +1,11 @@
-import type { ModuleMetadata } from '@nestjs/common';
+import { Module } from '@nestjs/common';
 import { CoordinateController } from './coordinate.controller';
 import { CoordinateSender } from './coordinate-sender';
+import { OwnWork } from '../../own-work';
 
-export const coordinateArea: ModuleMetadata = {
-  controllers: [CoordinateController],
-  providers: [CoordinateSender],
-};
+@Module({ controllers: [CoordinateController], providers: [CoordinateSender] })
+export class CoordinateModule {
+  constructor(work: OwnWork, sender: CoordinateSender) {
+    work.parts.push(sender);
+  }
+}

@@ -1,10 +1,8 @@
-import type { ModuleMetadata } from '@nestjs/common';
+import { Module } from '@nestjs/common';
 import { Explanation } from './explanation';
 import { HealthController } from './health.controller';
 import { HealthService } from './health.service';
 import { ManyServicesController } from './many/many-services.controller';
 
-export const healthArea: ModuleMetadata = {
-  controllers: [HealthController, ManyServicesController],
-  providers: [HealthService, Explanation],
-};
+@Module({ controllers: [HealthController, ManyServicesController], providers: [HealthService, Explanation] })
+export class HealthModule {}

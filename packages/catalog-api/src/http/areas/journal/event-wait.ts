@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Inject, Injectable, type BeforeApplicationShutdown } from '@nestjs/common';
 import type { Grant } from '@tribune/acl';
 import { FairRoom } from '@tribune/client-limits';
 import { sleep, type Clock } from '@tribune/platform';
@@ -17,7 +17,7 @@ const ROUND_MS = 100;
 
 /** Blocking queries for changes. Only changes that a query finds end its wait. */
 @Injectable()
-export class EventWait {
+export class EventWait implements BeforeApplicationShutdown {
   private readonly room = new FairRoom();
   /** Each ends a wait. */
   private readonly waits = new Set<() => void>();
@@ -31,7 +31,7 @@ export class EventWait {
   ) {}
 
   /** Answers all. Clients then repeat their query on another server. */
-  releaseAll(): void {
+  beforeApplicationShutdown(): void {
     for (const end of this.waits) end();
   }
 

@@ -1,9 +1,6 @@
-import type { ModuleMetadata } from '@nestjs/common';
-import { OtherServers } from '@tribune/pipeline/forwarding';
-import { KeyHistory } from '../../../core/kv/key-history';
+import { Inject, Module } from '@nestjs/common';
 import { PastReads } from './history/past-reads';
-import { constructed } from '../../../wiring/constructed';
-import { CLOCK, LOGGER, OPTIONS, RANDOM, SERVER_SECURITY, STATE } from '../../../wiring/tokens';
+import { OPTIONS } from '../../../wiring/tokens';
 import { KeyChanges } from './changes/key-changes';
 import { KeyChangesController } from './changes/key-changes.controller';
 import { KvController } from './kv.controller';
@@ -14,20 +11,26 @@ import { KeyRestore } from './restore/key-restore';
 import { RestoreRequests } from './restore/restore-requests';
 import { WatcherAnswers } from './watchers/watcher-answers';
 import { WatcherReads } from './watchers/watcher-reads';
+import { OwnWork } from '../../own-work';
+import type { CatalogApiOptions } from '../../../wiring/options';
 
-export const kvArea: ModuleMetadata = {
+@Module({
   controllers: [KvController, KeyChangesController],
   providers: [
     StreamedLists,
     KvService,
     TreeDeletion,
     KeyChanges,
-    KeyHistory,
     PastReads,
     KeyRestore,
     RestoreRequests,
-    constructed(OtherServers, STATE, SERVER_SECURITY, OPTIONS, CLOCK, RANDOM, LOGGER),
     WatcherReads,
     WatcherAnswers,
   ],
-};
+  exports: [KeyChanges],
+})
+export class KvModule {
+  constructor(work: OwnWork, answers: WatcherAnswers, @Inject(OPTIONS) { server }: CatalogApiOptions) {
+    if (!server) work.parts.push(answers);
+  }
+}

@@ -1,4 +1,5 @@
-import type { ModuleMetadata } from '@nestjs/common';
+import { Module } from '@nestjs/common';
 import { OpenApiController } from './openapi.controller';
 
-export const openApiArea: ModuleMetadata = { controllers: [OpenApiController] };
+@Module({ controllers: [OpenApiController] })
+export class OpenApiModule {}

@@ -1,4 +1,4 @@
-import type { ModuleMetadata } from '@nestjs/common';
+import { Module } from '@nestjs/common';
 import { ClusterCaController } from './cluster-ca.controller';
 import { ComponentsController } from './components.controller';
 import { FeatureGates } from './feature-gates';
@@ -17,7 +17,7 @@ import { TenancyController } from './tenancy.controller';
 import { UsageController } from './usage.controller';
 import { WriteFreezeController } from './write-freeze.controller';
 
-export const operatorArea: ModuleMetadata = {
+@Module({
   controllers: [
     OperatorController,
     ClusterCaController,
@@ -35,4 +35,5 @@ export const operatorArea: ModuleMetadata = {
     WriteFreezeController,
   ],
   providers: [OperatorService, FeatureGates, ServerReports],
-};
+})
+export class OperatorModule {}

@@ -1,7 +1,7 @@
-import type { ModuleMetadata } from '@nestjs/common';
+import { Module, type OnApplicationShutdown } from '@nestjs/common';
 import { PeerAcceptor, PeerDialer, PeeringRows, PeerStreams, serverAddresses, ServerWrites } from '@tribune/federation';
 import type { Clock, Logger, Random } from '@tribune/platform';
-import { Fence, Writes } from '@tribune/replica';
+import { Fence } from '@tribune/replica';
 import { constructed } from '../../../wiring/constructed';
 import type { CatalogApiOptions } from '../../../wiring/options';
 import { CLOCK, LOGGER, OPTIONS, RANDOM, VIEW } from '../../../wiring/tokens';
@@ -9,12 +9,11 @@ import { gatewaysToPeers, PeeringContact } from './peering-contact';
 import { PeeringController } from './peering.controller';
 import { PeeringService } from './peering.service';
 
-export const peeringArea: ModuleMetadata = {
+@Module({
   controllers: [PeeringController],
   providers: [
     PeeringContact,
     PeeringService,
-    constructed(ServerWrites, Writes, VIEW, OPTIONS),
     constructed(PeeringRows, VIEW, ServerWrites, Fence),
     constructed(PeerAcceptor, PeerStreams, RANDOM),
     {
@@ -46,4 +45,12 @@ export const peeringArea: ModuleMetadata = {
       },
     },
   ],
-};
+  exports: [PeerDialer],
+})
+export class PeeringModule implements OnApplicationShutdown {
+  constructor(private readonly streams: PeerStreams) {}
+
+  onApplicationShutdown(): void {
+    this.streams.close();
+  }
+}

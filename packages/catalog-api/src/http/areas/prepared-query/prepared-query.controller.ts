@@ -1,10 +1,11 @@
 import { Controller, Inject } from '@nestjs/common';
 import { parseGoBool, preparedQuery, quoteGo, type PreparedQuery } from '@tribune/http-api';
+import { HttpError, serverError, notFound } from '@tribune/platform/http-error';
+import { CONDITIONS, withWanAddresses } from '@tribune/pipeline/forwarding';
 import { Forward } from '@tribune/pipeline';
-import { CONDITIONS } from '@tribune/pipeline/forwarding';
-import { HttpError, serverError } from '@tribune/platform/http-error';
+import { NO_NAME, tenantOf } from '@tribune/tenancy';
 import { FILTERED } from '../../answers/read-access';
-import { Reads, type Once, type ReadSpec } from '../../answers/reads';
+import { Reads, type ReadSpec, type Once } from '../../answers/reads';
 import type { Call } from '../../call';
 import { empty, json, type Answering, type Reply } from '../../reply';
 import { Serves } from '../../route';
@@ -13,6 +14,12 @@ import type { CatalogApiOptions } from '../../../wiring/options';
 import { OPTIONS } from '../../../wiring/tokens';
 import { givenIndex } from '../../given-index';
 import { PreparedQueryService, QUERIES, type Execution } from '../../../core/prepared-query/prepared-query.service';
+import { healthJson } from '../health/health.json';
+import { protectionHeaders } from '../health/health.service';
+import { serviceOf } from '../../../core/prepared-query/definition';
+import { isToldOfHidden } from '../../../core/calls/read-access';
+import { tenantJson } from '../../tenant-json';
+import { enforceRead, oneQuery, queryList, visibleJson } from './prepared-query.json';
 
 const EXECUTE = /\/execute$/;
 const EXPLAIN = /\/explain$/;
@@ -27,7 +34,7 @@ export class PreparedQueryController {
 
   @Serves('GET /v1/query')
   list(call: Call): Answering | Promise<Answering> {
-    return this.read(call, (tables, grant) => this.queries.list(tables, grant, call.hasTenants));
+    return this.read(call, (tables, grant) => queryList(tables, grant, call.hasTenants));
   }
 
   @Serves('POST /v1/query')
@@ -41,15 +48,13 @@ export class PreparedQueryController {
     const { tail } = call;
     if (EXECUTE.test(tail)) {
       const execution = executionOf(call);
-      return this.reads.once(call, (isStale) => this.execute(call, execution, isStale));
+      return this.reads.once(call, (isStale) => this.execute(tail.replace(EXECUTE, ''), execution, isStale, call));
     }
     if (EXPLAIN.test(tail)) {
       limitOf(call);
-      return this.reads.once(call, (isStale) =>
-        this.queries.explain(tail.replace(EXPLAIN, ''), isStale, call, call.hasTenants),
-      );
+      return this.reads.once(call, (isStale) => this.explain(tail.replace(EXPLAIN, ''), isStale, call));
     }
-    return this.read(call, (tables, grant) => this.queries.get(tables, tail, grant, call.hasTenants));
+    return this.read(call, (tables, grant) => oneQuery(tables, tail, grant, call.hasTenants));
   }
 
   @Serves('PUT /v1/query/{id}')
@@ -72,12 +77,38 @@ export class PreparedQueryController {
     return json({}, ['Allow', isRun(call) ? 'OPTIONS,GET' : 'OPTIONS,GET,PUT,DELETE']);
   }
 
-  private async execute(call: Call, execution: Execution, isStale: boolean): Promise<Once | Forward> {
-    const once = await this.queries.execute(call.tail.replace(EXECUTE, ''), execution, isStale, call, call.hasTenants);
-    if (once instanceof Forward) return once;
-    call.agentHeaders = [CONDITIONS, once.conditions];
+  private async explain(idOrName: string, isStale: boolean, call: Call): Promise<Once | Forward> {
+    const found = await this.queries.find(call, idOrName, isStale);
+    if (found instanceof Forward) return found;
+    const grant = await call.caller.grant();
+    if (!found) throw notFound('Query not found');
+    enforceRead(grant, found.query);
+    return { index: found.index, value: { Query: visibleJson(found, grant, call.hasTenants) } };
+  }
+
+  private async execute(idOrName: string, execution: Execution, isStale: boolean, call: Call): Promise<Once | Forward> {
+    const executed = await this.queries.run(idOrName, execution, isStale, call);
+    if (executed instanceof Forward) return executed;
+    if (!executed) throw notFound('Query not found');
+    const { index, query, instances, datacenter, peer, failovers } = executed;
+    const nodes = instances.map((row) => healthJson(row, call.hasTenants));
+    const translates = this.options.translatesWanAddresses && datacenter !== this.options.datacenter;
+    call.agentHeaders = [CONDITIONS, this.queries.conditionsOf(executed)];
     const isOfAgent = call.agentNode !== this.options.nodeName;
-    return isOfAgent ? { ...once, headers: [...(once.headers ?? []), ...call.agentHeaders] } : once;
+    return {
+      index,
+      headers: [...(protectionHeaders(instances) ?? []), ...(isOfAgent ? call.agentHeaders : [])],
+      isFiltered: executed.isFiltered && isToldOfHidden(await call.caller.grant()),
+      value: {
+        Service: query.Service.Service,
+        ...tenantJson(tenantOf(instances[0]?.service.service ?? serviceOf(query.Service) ?? NO_NAME), call.hasTenants),
+        Nodes: translates ? nodes.map(withWanAddresses) : nodes,
+        DNS: query.DNS,
+        Datacenter: datacenter,
+        PeerName: peer,
+        Failovers: failovers,
+      },
+    };
   }
 
   private async definition(call: Call): Promise<PreparedQuery> {

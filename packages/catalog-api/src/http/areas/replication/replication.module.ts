@@ -1,4 +1,4 @@
-import type { ModuleMetadata } from '@nestjs/common';
+import { Inject, Module } from '@nestjs/common';
 import type { AccessControl } from '@tribune/acl';
 import {
   CopyComparison,
@@ -40,14 +40,17 @@ import { KeyReplicationController } from './key-replication.controller';
 import { ReplicationController } from './replication.controller';
 import { SourceController } from './source.controller';
 import { Sources } from './sources';
+import { OwnWork } from '../../own-work';
+import { AclModule } from '../acl/acl.module';
+import { PeeringModule } from '../peering/peering.module';
 
 const PORTS = Symbol('ports of replication');
 
 /** What one server copies from other datacenters. */
-export const replicationArea: ModuleMetadata = {
+@Module({
+  imports: [AclModule, PeeringModule],
   controllers: [FederationController, KeyReplicationController, ReplicationController, SourceController],
   providers: [
-    constructed(ServerWrites, Writes, VIEW, OPTIONS),
     constructed(SinglePass, OPTIONS, VIEW, Fence, Writes, ServerWrites, Datacenters),
     Sources,
     {
@@ -99,4 +102,18 @@ export const replicationArea: ModuleMetadata = {
       },
     },
   ],
-};
+  exports: [TokenLookup],
+})
+export class ReplicationModule {
+  constructor(
+    work: OwnWork,
+    tasks: SingleTasks,
+    review: CopyReview,
+    primary: PrimaryDatacenter,
+    @Inject(OPTIONS) { server }: CatalogApiOptions,
+    @Inject(ACCESS) access: AccessControl,
+  ) {
+    work.parts.push(tasks);
+    if (server && access.isEnabled && !primary.isHere) work.parts.push(review);
+  }
+}

@@ -1,9 +1,10 @@
 import { Controller, Inject } from '@nestjs/common';
-import { newSession } from '@tribune/http-api';
-import { SERF_HEALTH_CHECK_ID } from '@tribune/model';
+import { newSession, sessionRecord } from '@tribune/http-api';
+import { SERF_HEALTH_CHECK_ID, type Session } from '@tribune/model';
 import { needsNode } from '@tribune/platform/http-error';
 import type { Permits } from '@tribune/replica';
 import { TO_SERVER } from '@tribune/pipeline';
+import { nodeSessions, session, sessions, type Indexed, type ReadTables } from '@tribune/state-store';
 import { FILTERED } from '../../answers/read-access';
 import { Reads, type ReadSpec } from '../../answers/reads';
 import type { Call } from '../../call';
@@ -15,6 +16,11 @@ import { OPTIONS, PERMITS } from '../../../wiring/tokens';
 import { SessionService } from '../../../core/session/session.service';
 
 const NAMES_TENANT = /"(?:namespace|partition)"\s*:\s*"(?!"|default")/i;
+
+type Found = readonly Session[] | Session | undefined;
+
+const printed = (found: Found, { hasTenants }: Call): unknown[] =>
+  [found ?? []].flat().map((row) => sessionRecord.print(row, hasTenants));
 
 @Controller()
 export class SessionController {
@@ -51,29 +57,34 @@ export class SessionController {
   @Serves('PUT /v1/session/renew/{id}')
   async renew(call: Call): Promise<Answering> {
     const id = call.requiredTail('Missing session');
-    if (!this.permits) return json(await this.sessions.renew(id, call));
-    const renewed = await this.sessions.renewInPlaceOfServers(id, call);
-    return renewed ? json(renewed) : TO_SERVER;
+    const renewed = await (this.permits
+      ? this.sessions.renewInPlaceOfServers(id, call)
+      : this.sessions.renewed(id, call));
+    return renewed ? json(printed(renewed, call)) : TO_SERVER;
   }
 
   @Serves('GET /v1/session/info/{id}')
   info(call: Call): Answering | Promise<Answering> {
     const id = call.requiredTail('Missing session');
-    return this.read(call, (tables) => this.sessions.info(tables, id, call.hasTenants));
+    return this.read(call, (tables) => session(tables, id));
   }
 
   @Serves('GET /v1/session/node/{node}')
   onNode(call: Call): Answering | Promise<Answering> {
     const node = call.qualifyNode(call.requiredTail('Missing node name'));
-    return this.read(call, (tables) => this.sessions.onNode(tables, node, call.hasTenants));
+    return this.read(call, (tables) => nodeSessions(tables, node));
   }
 
   @Serves('GET /v1/session/list')
   list(call: Call): Answering | Promise<Answering> {
-    return this.read(call, (tables) => this.sessions.all(tables, call.hasTenants));
+    return this.read(call, sessions);
   }
 
-  private read(call: Call, evaluate: ReadSpec['evaluate']): Answering | Promise<Answering> {
+  private read(call: Call, query: (tables: ReadTables) => Indexed<Found>): Answering | Promise<Answering> {
+    const evaluate: ReadSpec['evaluate'] = (tables) => {
+      const { index, watch, value } = query(tables);
+      return { index, watch, content: { kind: 'json', value: printed(value, call) } };
+    };
     return this.reads.serve(call, { topics: [{ kind: 'sessions' }], access: FILTERED, family: 'session', evaluate });
   }
 }

@@ -1,9 +1,7 @@
-import type { ModuleMetadata } from '@nestjs/common';
+import { Module } from '@nestjs/common';
 import { RestoreService } from './restore.service';
 import { SnapshotController } from './snapshot.controller';
 import { SnapshotService } from './snapshot.service';
 
-export const snapshotArea: ModuleMetadata = {
-  controllers: [SnapshotController],
-  providers: [SnapshotService, RestoreService],
-};
+@Module({ controllers: [SnapshotController], providers: [SnapshotService, RestoreService] })
+export class SnapshotModule {}

@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Inject, Injectable, type BeforeApplicationShutdown } from '@nestjs/common';
 import { enforce, type Grant } from '@tribune/acl';
 import type { TokenGuard } from '@tribune/pipeline';
 import { messageOf, type Clock, type Logger, type Random, type Timer } from '@tribune/platform';
@@ -52,7 +52,7 @@ export interface StreamRequest {
 
 /** The event streams of this agent. */
 @Injectable()
-export class EventStreams {
+export class EventStreams implements BeforeApplicationShutdown {
   private readonly connections = new Set<Connection>();
   private readonly events: ConnectionEvents;
   private timer: Timer | undefined;
@@ -115,7 +115,7 @@ export class EventStreams {
   }
 
   /** Clients resume on another server. */
-  endAll(): void {
+  beforeApplicationShutdown(): void {
     for (const connection of this.connections) connection.end('This agent is stopping', this.retryMs());
   }
 

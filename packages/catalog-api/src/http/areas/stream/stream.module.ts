@@ -1,8 +1,6 @@
-import type { ModuleMetadata } from '@nestjs/common';
+import { Module } from '@nestjs/common';
 import { EventStreams } from './event-streams';
 import { StreamController } from './stream.controller';
 
-export const streamArea: ModuleMetadata = {
-  controllers: [StreamController],
-  providers: [EventStreams],
-};
+@Module({ controllers: [StreamController], providers: [EventStreams] })
+export class StreamModule {}

@@ -1,4 +1,4 @@
-import { Inject, Injectable } from '@nestjs/common';
+import { Inject, Injectable, type OnModuleDestroy } from '@nestjs/common';
 import type { Clock, Logger, Timer } from '@tribune/platform';
 import type { ReadTables, View } from '@tribune/state-store';
 import { JournalReads } from '../../../core/history/journal-reads';
@@ -13,7 +13,7 @@ const UNUSED_MS = 3_600_000;
 
 /** The health of all services and nodes in the last hour. It is recorded while somebody asks for it. */
 @Injectable()
-export class LastHour {
+export class LastHour implements OnModuleDestroy {
   private recording: HealthRecording | undefined;
   private recorded: ReadTables | undefined;
   private unused: Timer | undefined;
@@ -43,7 +43,11 @@ export class LastHour {
     return this.recording?.hasWeek ?? false;
   }
 
-  stop(): void {
+  onModuleDestroy(): void {
+    this.stop();
+  }
+
+  private stop(): void {
     this.unused?.cancel();
     this.recording?.stop();
     this.recording = undefined;

@@ -1,4 +1,4 @@
-import type { ModuleMetadata } from '@nestjs/common';
+import { Module } from '@nestjs/common';
 import { InstancesController } from './instances/instances.controller';
 import { TroubleHistory } from './instances/trouble-history';
 import { KnownPast } from './known-past';
@@ -7,7 +7,8 @@ import { LastHourController } from './last-hour.controller';
 import { TimelineController } from './timeline.controller';
 import { TimelineService } from './timeline.service';
 
-export const timelineArea: ModuleMetadata = {
+@Module({
   controllers: [InstancesController, LastHourController, TimelineController],
   providers: [KnownPast, TimelineService, TroubleHistory, LastHour],
-};
+})
+export class TimelineModule {}

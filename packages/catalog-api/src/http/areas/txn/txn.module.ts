@@ -1,8 +1,6 @@
-import type { ModuleMetadata } from '@nestjs/common';
+import { Module } from '@nestjs/common';
 import { TxnController } from './txn.controller';
 import { TxnService } from './txn.service';
 
-export const txnArea: ModuleMetadata = {
-  controllers: [TxnController],
-  providers: [TxnService],
-};
+@Module({ controllers: [TxnController], providers: [TxnService] })
+export class TxnModule {}

@@ -13,14 +13,22 @@ import type {
   Telemetry,
   TransportSecurity,
 } from '@tribune/platform';
-import type { AgentApi, AuthorityApi, JournalApi, MembershipApi, StateApi, Ways } from '@tribune/protocol';
+import type {
+  AgentApi,
+  AuthorityApi,
+  JournalApi,
+  MembershipApi,
+  StateApi,
+  Ways,
+  PublicClient,
+} from '@tribune/protocol';
 import type { Permits, StoredAnswers, TenancySwitch } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
-import type { AuditSink } from './core/calls/audit-log';
-import type { AgentControl, DnsRules, HttpAddress } from './wiring/options';
-import type { Watches } from './core/watch/watches';
+import type { AuditSink } from './calls/audit-log';
+import type { AgentControl, DnsRules, HttpAddress } from '../wiring/options';
+import type { Watches } from './watch/watches';
 
-/** What the HTTP API works with. */
+/** What the front end works with. */
 export interface CatalogApiCollaborators {
   /** HTTPS; undefined: none. */
   readonly https?: { readonly addresses: readonly HttpAddress[]; readonly security: TransportSecurity };
@@ -48,8 +56,8 @@ export interface CatalogApiCollaborators {
   readonly otherConnections?: OtherConnections;
   /** Whether `limits.rpcRate`, which these processes share, allows a request now. @default this process has it for itself */
   readonly takeServerRequest?: () => Promise<boolean>;
-  /** Gets an event for each request. @default none */
-  readonly audit?: AuditSink;
+  /** Returns what gets an event for each HTTP request. @default none */
+  readonly audit?: () => AuditSink | undefined;
   /** The token of requests that have none (`acl.tokens.default`); '' for the anonymous one. */
   readonly userToken?: () => string;
   /** The token of what this agent itself writes (`acl.tokens.agent`). */
@@ -60,14 +68,20 @@ export interface CatalogApiCollaborators {
   readonly dnsRules?: () => DnsRules | undefined;
   /** Connections to other datacenters, which are started and stopped elsewhere. @default their own */
   readonly datacenters?: Datacenters;
-  /** What is watched on this agent, shared with the public gRPC API. @default their own */
+  /** What is watched on this agent. @default with the default limits */
   readonly watches?: Watches;
+  /** What the reads and watches of gRPC use instead. They also serve DNS, which waits while no server is known. */
+  readonly forGrpc?: Partial<Pick<CatalogApiCollaborators, 'state' | 'journal' | 'view' | 'access'>>;
   /** The catalogs of other datacenters, for an agent that does not know their servers. @default from `datacenters` */
   readonly remote?: RemoteCatalogs;
   /** Of connections to servers. @default 'plain' */
   readonly serverSecurity?: Security;
   /** Connections to servers, for an agent that answers nothing from a copy of the state. */
   readonly servers?: Agent;
+  /** The gRPC API of these servers. */
+  readonly publicApi?: PublicClient;
+  /** Fetches the token of a gRPC call from the primary datacenter. @default this is the primary */
+  readonly findToken?: ((secret: string) => Promise<void> | undefined) | undefined;
   /** Counts the requests of such an agent. */
   readonly ways?: Ways;
   /** What an agent with `servers` may answer from `view` after all. @default nothing */

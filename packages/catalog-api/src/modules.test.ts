@@ -1,11 +1,20 @@
 import 'reflect-metadata';
 import type { DynamicModule, Type } from '@nestjs/common';
-import { AppModule } from './app.module';
-import type { CatalogApiCollaborators } from './collaborators';
+import { CoreModule } from './core/core.module';
+import { GrpcModule } from './grpc/grpc.module';
+import { AreasModule } from './http/areas/areas.module';
+import { HttpModule } from './http/http.module';
+import type { CatalogApiCollaborators } from './core/collaborators';
 import { catalogApiDefaults } from './wiring/options';
 
-const collaborators = { datacenters: {}, peers: {}, telemetry: {}, watches: {} } as unknown as CatalogApiCollaborators;
-const application = AppModule.of({ ...catalogApiDefaults, http: [], nodeName: 'n1', nodeId: '' }, collaborators);
+const collaborators = {
+  datacenters: {},
+  tenancy: {},
+  telemetry: {},
+  watches: {},
+} as unknown as CatalogApiCollaborators;
+const options = { ...catalogApiDefaults, http: [], nodeName: 'n1', nodeId: '' };
+const roots = [CoreModule.of(options, collaborators), GrpcModule, HttpModule.of(options, collaborators), AreasModule];
 
 /** What Nest creates for a module and those that it imports. */
 function classesOf(module: Type | DynamicModule): readonly Type[] {
@@ -14,10 +23,10 @@ function classesOf(module: Type | DynamicModule): readonly Type[] {
     (isDynamic ? module[kind] : Reflect.getMetadata(kind, module)) ?? [];
   const imported = partsOf('imports') as readonly (Type | DynamicModule)[];
   const own = [...partsOf('controllers'), ...partsOf('providers')].filter((part) => typeof part === 'function');
-  return [...(own as Type[]), ...imported.flatMap(classesOf)];
+  return [isDynamic ? module.module : module, ...(own as Type[]), ...imported.flatMap(classesOf)];
 }
 
-const classes = new Map(classesOf(application).map((one) => [one.name, one]));
+const classes = new Map(roots.flatMap(classesOf).map((one) => [one.name, one]));
 
 // Without a decorator on the class, Nest calls its constructor without arguments and says nothing.
 test.each([...classes])('Nest knows the parameters of %s', (_, one) => {

@@ -1,0 +1,99 @@
+import {
+  Inject,
+  Module,
+  type DynamicModule,
+  type OnApplicationShutdown,
+  type OnModuleInit,
+  type Provider,
+} from '@nestjs/common';
+import { NO_ACCESS_CONTROL } from '@tribune/acl';
+import { Datacenters, PrimaryDatacenter, RemoteWrites, ServerWrites } from '@tribune/federation';
+import { OtherServers } from '@tribune/pipeline/forwarding';
+import { inSequence, messageOf, Telemetry, type Clock, type Logger, type Startable } from '@tribune/platform';
+import { TenancySwitch, Writes } from '@tribune/replica';
+import type { View } from '@tribune/state-store';
+import type { CatalogApiCollaborators } from '../core/collaborators';
+import type { QueryResources } from '../core/queries/query-run';
+import { constructed } from '../wiring/constructed';
+import type { CatalogApiOptions } from '../wiring/options';
+import * as tokens from '../wiring/tokens';
+import { Parking } from './answers/parking';
+import { Reads } from './answers/reads';
+import { SingleReads } from './answers/single-reads';
+import { MeshDefault } from './mesh-default';
+import { OwnWork } from './own-work';
+import { CatalogApiMetrics } from './request-metrics';
+import { RequestTokens } from './request-tokens';
+
+const { ACCESS, CLOCK, LOGGER, OPTIONS, RANDOM, REPLICATION_TOKEN, STATE, TELEMETRY, VIEW } = tokens;
+
+const SERVICES: readonly Provider[] = [
+  constructed(PrimaryDatacenter, OPTIONS, RemoteWrites, REPLICATION_TOKEN),
+  constructed(ServerWrites, Writes, VIEW, OPTIONS),
+  constructed(OtherServers, STATE, tokens.SERVER_SECURITY, OPTIONS, CLOCK, RANDOM, LOGGER),
+  constructed(MeshDefault, OPTIONS, ACCESS, VIEW),
+  {
+    provide: RemoteWrites,
+    inject: [Datacenters, tokens.COLLABORATORS, OPTIONS],
+    useFactory: (datacenters: Datacenters, { gateway }: CatalogApiCollaborators, options: CatalogApiOptions) =>
+      new RemoteWrites((name) => datacenters.agentFor(name) ?? gateway, options.datacenter),
+  },
+  {
+    provide: Parking,
+    inject: [VIEW, OPTIONS, tokens.QUERY_RESOURCES, CLOCK, LOGGER],
+    useFactory: (view: View, options: CatalogApiOptions, resources: QueryResources, clock: Clock, logger: Logger) =>
+      new Parking(view, options.limits, resources, clock, (error) =>
+        logger.error('blocking query failed', { error: messageOf(error) }),
+      ),
+  },
+  CatalogApiMetrics,
+  SingleReads,
+  Reads,
+  OwnWork,
+];
+
+/** What every area uses besides the core. It starts and stops the collaborators that nobody has given. */
+@Module({})
+export class HttpModule implements OnModuleInit, OnApplicationShutdown {
+  private readonly own: Startable;
+
+  constructor(
+    @Inject(tokens.COLLABORATORS) given: CatalogApiCollaborators,
+    tenancy: TenancySwitch,
+    @Inject(TELEMETRY) telemetry: Telemetry,
+    datacenters: Datacenters,
+  ) {
+    const others: readonly unknown[] = [given.tenancy, given.telemetry, given.datacenters];
+    this.own = inSequence([tenancy, telemetry, datacenters].filter((part) => !others.includes(part)));
+  }
+
+  static of(options: CatalogApiOptions, collaborators: CatalogApiCollaborators): DynamicModule {
+    const providers = [...valuesOf(options, collaborators), ...SERVICES];
+    return { module: HttpModule, global: true, providers, exports: providers };
+  }
+
+  onModuleInit(): Promise<void> {
+    return this.own.start();
+  }
+
+  onApplicationShutdown(): Promise<void> {
+    return this.own.stop();
+  }
+}
+
+function valuesOf(options: CatalogApiOptions, given: CatalogApiCollaborators): Provider[] {
+  const { access = NO_ACCESS_CONTROL, userToken = () => '' } = given;
+  return [
+    { provide: tokens.AUTHORITY, useValue: given.authority },
+    { provide: tokens.PERMITS, useValue: given.permits ?? null },
+    { provide: tokens.AGENT, useValue: given.agent },
+    { provide: tokens.LOG_SOURCE, useValue: given.logSource },
+    { provide: tokens.CONTROL, useValue: given.control },
+    { provide: tokens.AGENT_TOKEN, useValue: given.agentToken ?? (() => '') },
+    { provide: tokens.DNS_RULES, useValue: given.dnsRules ?? (() => undefined) },
+    { provide: REPLICATION_TOKEN, useValue: given.replicationToken ?? (() => '') },
+    { provide: TELEMETRY, useValue: given.telemetry ?? new Telemetry(given, options.telemetry) },
+    { provide: TenancySwitch, useValue: given.tenancy ?? new TenancySwitch(given) },
+    { provide: RequestTokens, useValue: new RequestTokens(access, userToken) },
+  ];
+}
