@@ -20,10 +20,15 @@ function packageOf(file: string): GrpcObject {
 }
 
 /** A gRPC client as applications write it: @grpc/grpc-js and the files in proto/, without Tribune's code. */
-export function plainClient(file: string, service: string, port: number): Client & Record<string, Function> {
+export function plainClient(
+  file: string,
+  service: string,
+  port: number,
+  host = '127.0.0.1',
+): Client & Record<string, Function> {
   const scope = service.split('.').reduce<GrpcObject>((inner, part) => inner[part] as GrpcObject, packageOf(file));
   const Constructor = scope as unknown as ServiceClientConstructor;
-  return new Constructor(`127.0.0.1:${port}`, credentials.createInsecure()) as unknown as Client &
+  return new Constructor(`${host}:${port}`, credentials.createInsecure()) as unknown as Client &
     Record<string, Function>;
 }
 

@@ -1,5 +1,7 @@
 import { connect } from 'node:net';
+import { Metadata, status } from '@grpc/grpc-js';
 import { ProcessCluster, TOKENS } from '@tribune/testkit';
+import { call, plainClient } from '../src/plain-grpc';
 
 const ROOT = TOKENS.operator;
 const LARGE = 'x'.repeat(600_000);
@@ -17,6 +19,14 @@ const statusOf = async (...request) => (await ask(...request)).status;
 async function startClient(settings) {
   const agent = await cluster.addClientAgent();
   return agent.start(`-hcl=${settings}`).ready();
+}
+
+/** Resolves with the name of the status of one call of `kv.v1`. */
+async function grpcStatusOf(agent, method, request) {
+  const kv = plainClient('tribune/kv/v1/kv.proto', 'tribune.kv.v1.KV', agent.ports.grpc, agent.host);
+  const sent = call(kv, method, request, Metadata.fromHttp2Headers({ 'x-consul-token': ROOT }));
+  const { code = status.OK } = await sent.catch((error) => error).finally(() => kv.close());
+  return status[code];
 }
 
 beforeAll(async () => {
@@ -94,10 +104,12 @@ describe('settings that only the client agent has hold for the requests that it 
   });
 });
 
-test('rpc_rate limits forwarded requests, except cached reads', async () => {
+test('rpc_rate limits forwarded requests and calls of gRPC, except cached reads', async () => {
   const agent = await startClient('limits { rpc_rate = 0.001 rpc_max_burst = 200 }');
   for (let sent = 0; sent < 200; sent++) await ask(agent, 'GET /session/list');
   expect(await ask(agent, 'GET /session/list')).toMatchObject({ status: 429, text: 'RPC rate limit exceeded' });
+  for (const method of ['put', 'get', 'history'])
+    expect(await grpcStatusOf(agent, method, { key: 'a' })).toBe('RESOURCE_EXHAUSTED');
   expect(await statusOf(agent, 'GET /health/ingress/web?cached')).toBe(200);
   const { Counters } = JSON.parse((await ask(agent, 'GET /agent/metrics')).text);
   expect(Counters.find(({ Name }) => Name === 'tribune_catalog_api_server_requests_total').Count).toBe(200);

@@ -10,6 +10,7 @@ import {
 } from '@tribune/pipeline';
 import { ApiError, type Sender } from '@tribune/protocol';
 import type { Tenant } from '@tribune/tenancy';
+import type { RequestBudget } from '@tribune/replica';
 import { withApiErrors } from './api-errors';
 import { GrpcCall } from './grpc-call';
 import type { Forwarding, Method, Methods } from './methods';
@@ -18,6 +19,7 @@ export interface PipedApiParts {
   readonly pipeline: Pipeline;
   readonly deadlines: Deadlines;
   readonly access: AccessControl;
+  readonly budget?: RequestBudget;
   readonly firstState: () => Promise<unknown> | undefined;
 }
 
@@ -78,6 +80,8 @@ export function pipedApi<Api>(methods: Methods<Api>, sources: Sources<Api>, clie
     if (outcome instanceof Detached) return outcome.result;
     if (!(outcome instanceof Forward)) return outcome;
     if (outcome.to === 'server') {
+      const allowed = parts.budget?.take();
+      if (allowed) await withApiErrors(() => allowed);
       const asked = runAt(sources.server());
       if (method.isWatch) return asked;
       const result = await (outcome.fallback ? withFallback(asked as Promise<unknown>, outcome.fallback) : asked);
