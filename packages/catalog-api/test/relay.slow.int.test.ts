@@ -202,7 +202,7 @@ describe('a client agent that passes requests on', () => {
 
 test('searches and explanations are those of a server, also without access control', async () => {
   const server = await AgentFixture.start({ nodeName: 'server' }, { dnsRules: () => DNS_RULES });
-  const client = await AgentFixture.start({ nodeName: 'n1' }, { gateway: new Wire(() => server) });
+  const client = await AgentFixture.start({ nodeName: 'n1' }, { servers: new Wire(() => server) });
   const at = (one: AgentFixture, path: string, init?: RequestInit): Promise<string> =>
     fetch(`http://127.0.0.1:${one.port}${path}`, init).then((answer) => answer.text());
   await at(server, '/v1/kv/secret', { method: 'PUT', body: 'needle' });
@@ -235,9 +235,9 @@ test('an answer for another agent without a token is none for clients here, who 
   expect(nodes).toMatchObject([{ Node: 'n1' }]);
 });
 
-test('a client agent that answers from its copy asks a server for the past of keys', async () => {
+test('a client agent asks a server for the past of keys', async () => {
   const server = await AgentFixture.start();
-  const client = await AgentFixture.start({}, { gateway: new Wire(() => server) });
+  const client = await AgentFixture.start({}, { servers: new Wire(() => server) });
   const path = `http://127.0.0.1:${client.port}/v1/kv/a`;
   for (const value of ['one', 'two'])
     await fetch(`http://127.0.0.1:${server.port}/v1/kv/a`, { method: 'PUT', body: value });
@@ -245,9 +245,8 @@ test('a client agent that answers from its copy asks a server for the past of ke
   const [, first] = Versions;
   const old = await (await fetch(`${path}?raw&revision=${first?.Revision}`)).text();
   const restored = await (await fetch(`${path}?restore=${first?.Revision}`, { method: 'PUT' })).json();
-  const { status } = await fetch(path);
   const now = Buffer.from(server.state.view.tables.kv.get('a')!.value).toString();
   await client.stop();
   await server.stop();
-  expect([Versions.length, old, restored, now, status]).toEqual([2, 'one', true, 'one', 404]);
+  expect([Versions.length, old, restored, now]).toEqual([2, 'one', true, 'one']);
 });

@@ -34,8 +34,6 @@ export interface Operation<Response = unknown> {
   readonly hops: number;
   /** What the request is about, if the primary datacenter keeps it for all others. */
   readonly shared: KnownReach['shared'];
-  /** Only servers have the data, even where a client agent has a copy of the state. */
-  readonly needsServers: boolean;
   /** How a client agent can serve the request itself. It is what the description says, unless the arguments rule that out. */
   readonly atAgent: KnownReach['atAgent'];
   /** What a client agent stores its answer under. @default it is not stored */

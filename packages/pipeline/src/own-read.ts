@@ -36,7 +36,6 @@ export function readOwnRows<T>(
     datacenter: '',
     hops: 0,
     shared: undefined,
-    needsServers: false,
     atAgent: undefined,
     rejection: undefined,
     handle: (reader) => reader(operation, query, options),

@@ -8,7 +8,6 @@ export const NO_PATH = 'No path to datacenter';
 
 /** Returns who must answer an operation by its description, or undefined if this agent may try. */
 export function destinationOf(operation: Operation, parts: Parts): Forward | undefined {
-  if (parts.isBesideServers && operation.needsServers) return TO_SERVER;
   const wanted = otherDatacenterOf(operation, parts);
   if (wanted === undefined) return needsServer(operation, parts) ? TO_SERVER : undefined;
   if (operation.hops < (isOfPrimary(operation, parts) ? DATACENTERS_MAX : 1) && parts.reaches?.(wanted))
@@ -19,7 +18,7 @@ export function destinationOf(operation: Operation, parts: Parts): Forward | und
 
 /** Returns whether a process that has the whole state leaves the operation to another one. */
 export const isForAnother = (operation: Operation, parts: Parts): boolean =>
-  (parts.isBesideServers === true && operation.needsServers) || otherDatacenterOf(operation, parts) !== undefined;
+  otherDatacenterOf(operation, parts) !== undefined;
 
 function otherDatacenterOf(operation: Operation, parts: Parts): string | undefined {
   const { datacenter: own, primaryDatacenter: primary = own } = parts;

@@ -40,8 +40,6 @@ export interface PipelineSettings {
   readonly findToken?: ((secret: string) => Promise<void> | undefined) | undefined;
   /** Whether this agent can forward to that datacenter. @default to none */
   readonly reaches?: (datacenter: string) => boolean;
-  /** This process has a copy of the state, but not what else servers know. @default false */
-  readonly isBesideServers?: boolean;
   /** Servers answer whatever this agent has no permit for. @default false */
   readonly asksServers?: boolean;
   /** Only a client agent counts them. */

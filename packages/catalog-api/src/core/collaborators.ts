@@ -72,7 +72,7 @@ export interface CatalogApiCollaborators {
   readonly watches?: Watches;
   /** What the reads and watches of gRPC use instead. They also serve DNS, which waits while no server is known. */
   readonly forGrpc?: Partial<Pick<CatalogApiCollaborators, 'state' | 'journal' | 'view' | 'access'>>;
-  /** The catalogs of other datacenters, for an agent that does not know their servers. @default from `datacenters` */
+  /** The catalogs of other datacenters. @default from `datacenters` */
   readonly remote?: RemoteCatalogs;
   /** Of connections to servers. @default 'plain' */
   readonly serverSecurity?: Security;
@@ -88,6 +88,4 @@ export interface CatalogApiCollaborators {
   readonly permits?: Permits | undefined;
   /** What a client agent answers while no server responds. @default nothing */
   readonly stored?: StoredAnswers | undefined;
-  /** The same as `servers`, only for requests to other datacenters: a program that reads on demand does not know their servers. */
-  readonly gateway?: Agent;
 }

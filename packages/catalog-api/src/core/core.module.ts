@@ -24,7 +24,7 @@ import { createQueryResources, type QueryResources } from './queries/query-run';
 import { SessionService } from './session/session.service';
 import { Watches } from './watch/watches';
 
-const { ACCESS, CLOCK, OPTIONS, QUERY_RESOURCES, RANDOM, REMOTE_CATALOGS, STATE, VIEW } = tokens;
+const { ACCESS, CLOCK, OPTIONS, QUERY_RESOURCES, RANDOM, STATE, VIEW } = tokens;
 
 const SERVICES: readonly Provider[] = [
   constructed(LeaderHold, CLOCK, RANDOM, OPTIONS),
@@ -32,7 +32,7 @@ const SERVICES: readonly Provider[] = [
   constructed(LeaderWatch, STATE, VIEW, Fence, CLOCK, OPTIONS),
   constructed(Writes, STATE, LeaderHold),
   constructed(EntryWrites, Writes, Fence, ACCESS),
-  constructed(PeerReads, VIEW, REMOTE_CATALOGS),
+  constructed(PeerReads, VIEW),
   JournalReads,
   KeyRules,
   KeyHistory,
@@ -92,7 +92,7 @@ function valuesOf(options: CatalogApiOptions, given: CatalogApiCollaborators): P
     { provide: tokens.METRICS, useValue: metrics },
     { provide: tokens.SERVER_SECURITY, useValue: security },
     { provide: Datacenters, useValue: datacenters },
-    { provide: REMOTE_CATALOGS, useValue: given.remote ?? datacenters },
+    { provide: tokens.REMOTE_CATALOGS, useValue: given.remote ?? datacenters },
     { provide: QUERY_RESOURCES, useValue: createQueryResources(limits) },
     { provide: Watches, useValue: given.watches ?? new Watches({ ...given, ...given.forGrpc }) },
   ];

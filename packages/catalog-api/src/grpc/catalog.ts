@@ -165,18 +165,16 @@ export class PublicCatalog implements Forwarding<CatalogApi> {
     );
   }
 
-  /** A client agent does not have the exports and the instances of all members, so it asks a server. */
   private shared(query: InstancesQuery): Promise<List<CheckServiceNode> | Forward> {
-    const { remote, state } = this.collaborators;
     if (query.service === '' || query.ingress || query.apiGateway)
       throw invalidArgument(
         query.samenessGroup ? 'sameness_group' : 'exported_to',
         'needs a service, and excludes gateways',
       );
-    const servers = remote.peersFor?.(() => state.caller.token);
-    if (servers) return servers.instances({ ...query, page: undefined });
     const { consistency } = query;
-    return state.read(GATEWAY_TOPICS, { consistency }, (tables, grant) => sharedInstances(tables, grant, query));
+    return this.collaborators.state.read(GATEWAY_TOPICS, { consistency }, (tables, grant) =>
+      sharedInstances(tables, grant, query),
+    );
   }
 
   async executeQuery(given: QueryExecution): Promise<QueryResponse | Forward> {

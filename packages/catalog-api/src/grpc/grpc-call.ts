@@ -99,10 +99,6 @@ export class GrpcCall implements Operation {
     return this.decoded.demand;
   }
 
-  get needsServers(): boolean {
-    return this.reach.answeredBy === 'servers' && !this.atAgent;
-  }
-
   get atAgent(): Operation['atAgent'] {
     return this.decoded.replicated ? 'replica' : this.decoded.atAgent;
   }

@@ -34,7 +34,7 @@ import {
 } from '@tribune/tenancy';
 import { readBody } from './body';
 import { enterpriseRefusal } from './enterprise';
-import { atAgent, needsServers, sharedIn } from './placement';
+import { atAgent, sharedIn } from './placement';
 import type { Reply } from './reply';
 import { chosenTenant, namedTenant } from './request-tenant';
 import { isOtherTenant, type NamedTenant } from '../core/calls/named-tenant';
@@ -223,10 +223,6 @@ export class Call implements Operation<Reply>, Demand {
 
   get shared(): KnownReach['shared'] {
     return sharedIn(this.reach, this.query);
-  }
-
-  get needsServers(): boolean {
-    return needsServers(this.reach, this.query);
   }
 
   get atAgent(): Operation['atAgent'] {

@@ -34,9 +34,9 @@ const SERVICES: readonly Provider[] = [
   constructed(MeshDefault, OPTIONS, ACCESS, VIEW),
   {
     provide: RemoteWrites,
-    inject: [Datacenters, tokens.COLLABORATORS, OPTIONS],
-    useFactory: (datacenters: Datacenters, { gateway }: CatalogApiCollaborators, options: CatalogApiOptions) =>
-      new RemoteWrites((name) => datacenters.agentFor(name) ?? gateway, options.datacenter),
+    inject: [Datacenters, OPTIONS],
+    useFactory: (datacenters: Datacenters, options: CatalogApiOptions) =>
+      new RemoteWrites((name) => datacenters.agentFor(name), options.datacenter),
   },
   {
     provide: Parking,

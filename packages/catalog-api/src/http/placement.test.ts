@@ -3,7 +3,6 @@ import { Forward } from '@tribune/pipeline';
 import { httpCall, testPipeline } from '../../test/http-call';
 
 const SERVER = { reaches: (datacenter) => datacenter === 'dc2' };
-const CLIENT = { isBesideServers: true };
 const CLIENT_WITH_ACLS = { asksServers: true, permits: { areServed: true } };
 
 function answers(settings, operation, query, headers) {
@@ -24,9 +23,6 @@ test.each([
 ])('%s?%s is answered by whom it concerns, from servers and from client agents', (operation, query, server, client) => {
   expect(answers(SERVER, operation, query)).toBe(server);
   expect(answers(CLIENT_WITH_ACLS, operation, query)).toBe(client);
-  // Without ACLs, a client agent reaches other datacenters through its own servers.
-  const isAbroad = query === 'dc=dc2';
-  expect(answers({ ...CLIENT, reaches: () => true }, operation, query)).toBe(isAbroad ? 'dc2' : client);
 });
 
 const WITH_DATACENTER = Object.keys(reaches).filter((name) => reaches[name].dc);

@@ -7,7 +7,7 @@ import type { Call } from './call';
 
 const DATACENTER_PARAMETERS: ReadonlySet<string> = new Set(['dc', 'datacenter']);
 
-export const needsServers = (reach: KnownReach, query: Query): boolean =>
+const needsServers = (reach: KnownReach, query: Query): boolean =>
   reach.answeredBy === 'servers' ||
   (query.size > 0 && (asksForPeer(reach, query) || reach.askedOfServers.some((name) => query.has(name))));
 
@@ -23,7 +23,7 @@ export function atPrimary(query: Query, reach: KnownReach, isForwarded: () => bo
 /** Returns what the description says, unless the request rules that out. */
 export function atAgent(call: Call): Operation['atAgent'] {
   const { reach, isRead, headers, query } = call;
-  if (reach.atAgent === undefined || call.needsServers) return undefined;
+  if (reach.atAgent === undefined || needsServers(reach, query)) return undefined;
   if (isRead) return reach.atAgent;
   // A request that may read rows can be forwarded after its body has been read, which is too late for `Expect`.
   const mayRead = reach.atAgent !== 'proposal' || reach.parameters.includes('stale');

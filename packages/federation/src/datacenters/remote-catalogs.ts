@@ -5,7 +5,6 @@ import {
   watchName,
   type CatalogApi,
   type InDatacenter,
-  type PublicClient,
   type Sender,
   type Watch,
   type WatchEvent,
@@ -20,8 +19,6 @@ export interface RemoteCatalogs {
   names(): Promise<readonly string[]>;
   /** For requests with this access token. Undefined for this datacenter, and for those of which no server is known. */
   catalogFor(datacenter: string, token: () => string, sender?: Sender): CatalogApi | undefined;
-  /** On client agents, for services of peered clusters: only servers have connections to those. */
-  peersFor?(token: () => string): CatalogApi;
 }
 
 /**
@@ -78,16 +75,6 @@ export function otherDatacenter(
 
 const NAME_IDS = { idOf: (name: string) => name, idOfKey: (name: string) => name };
 const NODE_IDS = { idOf: ({ node }: Node) => node, idOfKey: (name: string) => name };
-
-/** For an agent that knows the servers of its own datacenter only: they pass its requests on. */
-export function throughServers(catalogFor: PublicClient['catalogFor'], datacenter: string): RemoteCatalogs {
-  const anonymous = catalogFor(() => '');
-  return {
-    names: () => anonymous.listDatacenters(),
-    catalogFor: (wanted, token, sender) => (wanted === datacenter ? undefined : catalogFor(token, sender)),
-    peersFor: catalogFor,
-  };
-}
 
 /** Nothing beyond this datacenter can be reached. */
 export const noRemoteCatalogs = (datacenter: string): RemoteCatalogs => ({

@@ -3,17 +3,13 @@ import type { Asker } from '@tribune/pipeline/forwarding';
 import { inPartitionOf, type CheckServiceNode } from '@tribune/model';
 import type { View } from '@tribune/state-store';
 import { ANY_NAMESPACE, DEFAULT_TENANT, localName, tenantOf, type StoredName, type Tenant } from '@tribune/tenancy';
-import type { RemoteCatalogs } from '../datacenters/remote-catalogs';
 import { requireImports } from './migrated-imports';
 import { importedInstances, importedNames } from './stream/imported-rows';
 import { storedSidecarOf } from './stream/imports';
 
 /** Reads the services that peers export to this cluster. */
 export class PeerReads {
-  constructor(
-    private readonly view: View,
-    private readonly remote: RemoteCatalogs,
-  ) {}
+  constructor(private readonly view: View) {}
 
   /** What a peer exports of a service; nothing for an unknown peer. The service is qualified with the partition of the peering. */
   async instances(
@@ -22,8 +18,6 @@ export class PeerReads {
     caller: Asker,
   ): Promise<readonly CheckServiceNode[]> {
     const peer = inPartitionOf(service, localName(given));
-    const servers = this.remote.peersFor?.(() => caller.token);
-    if (servers) return (await servers.instances({ peer: localName(peer), service, connect })).value;
     if (!importedNames(this.view.tables, peer)) {
       requireImports(this.view.tables, peer);
       return [];

@@ -141,8 +141,6 @@ export interface DataPlane {
 /** The same for requests of clients, which servers may answer in the place of this agent. */
 export interface ClientPlane extends DataPlane {
   readonly servers?: Agent;
-  /** The same, only for requests to other datacenters. */
-  readonly gateway?: Agent;
   readonly publicApi?: PublicClient;
   readonly ways?: Ways;
   /** What this agent may answer in their place. */

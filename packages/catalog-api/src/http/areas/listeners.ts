@@ -62,12 +62,12 @@ export class Listeners implements OnModuleInit, BeforeApplicationShutdown, OnApp
     lookup: TokenLookup,
   ) {
     const { datacenter, primaryDatacenter, leaderHoldMs, server } = options;
-    const { view, clock, random, logger, gateway, clientLimits: limits } = collaborators;
+    const { view, clock, random, logger, clientLimits: limits } = collaborators;
     const { access } = tokens;
     const fairness = fairnessOf(collaborators);
     fairness.verifyTokensWith(tokenDirectory(access));
     metrics.observe(parking);
-    this.agentFor = (name) => datacenters.agentFor(name) ?? gateway;
+    this.agentFor = (name) => datacenters.agentFor(name);
     this.pipeline = {
       ...{ datacenter, primaryDatacenter, leaderHoldMs, state, view, access, clock, random, tenancy, limits, fairness },
       findToken: server && !primary.isHere ? (secret) => lookup.find(secret) : undefined,
@@ -116,7 +116,7 @@ export class Listeners implements OnModuleInit, BeforeApplicationShutdown, OnApp
 
   private forClients(router: Router): Dispatcher {
     const { options, tokens, agentFor } = this;
-    const { servers, gateway, ways, permits, stored, clock, random } = this.collaborators;
+    const { servers, ways, permits, stored, clock, random } = this.collaborators;
     const { blockEndpoints, allowWriteFrom, ui, nodeName } = options;
     const { tenancy, logger } = this.dispatcher;
     const audit = this.collaborators.audit?.();
@@ -125,15 +125,9 @@ export class Listeners implements OnModuleInit, BeforeApplicationShutdown, OnApp
       tokens,
       pipeline: createPipeline({
         ...{ ...this.pipeline, blockEndpoints, allowWriteFrom, permits, stored, ways },
-        isBesideServers: gateway !== undefined,
         asksServers: servers !== undefined,
       }),
-      forwarder: new Forwarder(options, {
-        servers: servers ?? gateway,
-        agentFor,
-        budget: this.budget ?? undefined,
-        stored,
-      }),
+      forwarder: new Forwarder(options, { servers, agentFor, budget: this.budget ?? undefined, stored }),
       senderOf: ({ socket }) => ({ node: nodeName, address: clientAddress(socket) }),
       site: ui.enabled ? new Site(ui, pageSettings(options, tokens.access.isEnabled, tenancy), logger) : undefined,
       audit: audit && new AuditLog(audit, clock, random),
