@@ -4,7 +4,7 @@
  */
 import type * as OfflineModule from './http/areas/apply/offline';
 
-export { createCatalogApi, type CatalogApi } from './catalog-api';
+export { CatalogApi } from './catalog-api';
 export {
   catalogApiDefaults,
   type AgentControl,

@@ -5,13 +5,7 @@ import { createLogger, Metrics, silentLogger, systemClock, systemRandom, type Lo
 import type { Member } from '@tribune/model';
 import type { MembershipApi } from '@tribune/protocol';
 import { LocalAuthority, LocalState, SimClock } from '@tribune/testkit';
-import {
-  catalogApiDefaults,
-  createCatalogApi,
-  type CatalogApi,
-  type CatalogApiCollaborators,
-  type CatalogApiOptions,
-} from '../../src/index';
+import { catalogApiDefaults, CatalogApi, type CatalogApiCollaborators, type CatalogApiOptions } from '../../src/index';
 import { memoryJournal } from './memory-journal';
 
 const NODE = {
@@ -80,7 +74,7 @@ export class AgentFixture {
       leave: async () => void fixture.leaveCount++,
       setToken: async () => undefined,
     };
-    const api = createCatalogApi(
+    const api = new CatalogApi(
       {
         ...catalogApiDefaults,
         http: [{ host: '127.0.0.1', port: 0 }],

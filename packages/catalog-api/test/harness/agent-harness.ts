@@ -2,13 +2,7 @@ import type { AccessControl } from '@tribune/acl';
 import { Metrics, seededRandom, silentLogger, systemClock, type LogSource } from '@tribune/platform';
 import { LocalAuthority, LocalState } from '@tribune/testkit';
 import type { AgentApi, StateApi } from '@tribune/protocol';
-import {
-  catalogApiDefaults,
-  createCatalogApi,
-  type AuditSink,
-  type CatalogApi,
-  type CatalogApiOptions,
-} from '../../src/index';
+import { catalogApiDefaults, CatalogApi, type AuditSink, type CatalogApiOptions } from '../../src/index';
 import { StubAgent } from './stub-agent';
 import { StubMembership } from './stub-membership';
 import { memoryJournal } from './memory-journal';
@@ -53,7 +47,7 @@ export async function startHarness(
     ...overrides,
   };
   const agent: AgentApi = new StubAgent(NODE_NAME, NODE_ID);
-  const api = createCatalogApi(options, {
+  const api = new CatalogApi(options, {
     state: wrapState(state),
     view: state.view,
     membership,

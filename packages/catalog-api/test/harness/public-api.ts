@@ -1,9 +1,9 @@
-import { catalogApiDefaults, createCatalogApi, type CatalogApiOptions } from '../../src/index';
+import { catalogApiDefaults, CatalogApi, type CatalogApiOptions } from '../../src/index';
 import { StubMembership } from './stub-membership';
 
 /** The gRPC services of a server, without its HTTP API. */
 export async function startPublicApi(options: Partial<CatalogApiOptions>, collaborators) {
-  const api = createCatalogApi(
+  const api = new CatalogApi(
     { ...catalogApiDefaults, http: [], nodeName: '', nodeId: '', ...options },
     { membership: new StubMembership('server'), journal: {}, ...collaborators },
   );

@@ -1,8 +1,7 @@
 import type { Duplex } from 'node:stream';
 import {
-  createCatalogApi,
+  CatalogApi,
   servePublicGrpc,
-  type CatalogApi,
   type CatalogApiSettings,
   type CatalogApiCollaborators,
 } from '@tribune/catalog-api';
@@ -52,7 +51,7 @@ export function catalogApiPiece(input: CompositionInput, needs: CatalogNeeds): C
   let dnsRules = dnsRulesOf(config);
   const audit = once(() => input.node.audit());
   const findToken = (secret: string): Promise<void> | undefined => api.findToken(secret);
-  const api: CatalogApi = createCatalogApi(optionsOf(input, config), {
+  const api: CatalogApi = new CatalogApi(optionsOf(input, config), {
     ...{ ...collaboratorsOf(input, needs), datacenters, audit },
     findToken: config.mode === 'server' && config.primaryDatacenter !== config.datacenter ? findToken : undefined,
     dnsRules: () => dnsRules && { ...dnsRules, token: dnsTokenOf(input.tokens) },

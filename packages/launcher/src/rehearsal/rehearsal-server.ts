@@ -2,7 +2,7 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { NO_ACCESS_CONTROL, TokenResolver } from '@tribune/acl';
-import { createCatalogApi } from '@tribune/catalog-api';
+import { CatalogApi } from '@tribune/catalog-api';
 import type { AgentConfig } from '@tribune/config';
 import { createDnsGateway } from '@tribune/dns-gateway';
 import { Datacenters, noRemoteCatalogs } from '@tribune/federation';
@@ -67,7 +67,7 @@ async function compose(config: AgentConfig, socketPath: string, { view, manageme
     remote: noRemoteCatalogs(datacenter),
   };
   const dnsOptions = dnsOptionsOf(config);
-  const api = createCatalogApi(
+  const api = new CatalogApi(
     { ...httpOptionsOf(config, { nodeId: '', dataPath: '' }), http: [{ path: socketPath }] },
     {
       ...shared,

@@ -1,13 +1,13 @@
 import { Module, type OnApplicationShutdown } from '@nestjs/common';
 import { PeerAcceptor, PeerDialer, PeeringRows, PeerStreams, serverAddresses, ServerWrites } from '@tribune/federation';
-import type { Clock, Logger, Random } from '@tribune/platform';
 import { Fence } from '@tribune/replica';
 import { constructed } from '../../../wiring/constructed';
 import type { CatalogApiOptions } from '../../../wiring/options';
-import { CLOCK, LOGGER, OPTIONS, RANDOM, VIEW } from '../../../wiring/tokens';
+import { OPTIONS, RANDOM, VIEW, COLLABORATORS } from '../../../wiring/tokens';
 import { gatewaysToPeers, PeeringContact } from './peering-contact';
 import { PeeringController } from './peering.controller';
 import { PeeringService } from './peering.service';
+import type { CatalogApiCollaborators as Ports } from '../../../core/collaborators';
 
 @Module({
   controllers: [PeeringController],
@@ -18,13 +18,12 @@ import { PeeringService } from './peering.service';
     constructed(PeerAcceptor, PeerStreams, RANDOM),
     {
       provide: PeerStreams,
-      inject: [OPTIONS, PeeringRows, PeeringContact, CLOCK, LOGGER],
+      inject: [OPTIONS, PeeringRows, PeeringContact, COLLABORATORS],
       useFactory: (
         options: CatalogApiOptions,
         rows: PeeringRows,
         contact: PeeringContact,
-        clock: Clock,
-        logger: Logger,
+        { clock, logger }: Ports,
       ) => {
         const ownServers = async () => serverAddresses((await contact.own()).addresses);
         return new PeerStreams(options, rows, { clock, logger: logger.child('peering'), ownServers });
@@ -32,14 +31,8 @@ import { PeeringService } from './peering.service';
     },
     {
       provide: PeerDialer,
-      inject: [OPTIONS, PeerStreams, CLOCK, RANDOM, LOGGER],
-      useFactory: (
-        { datacenter }: CatalogApiOptions,
-        streams: PeerStreams,
-        clock: Clock,
-        random: Random,
-        logger: Logger,
-      ) => {
+      inject: [OPTIONS, PeerStreams, COLLABORATORS],
+      useFactory: ({ datacenter }: CatalogApiOptions, streams: PeerStreams, { clock, random, logger }: Ports) => {
         const ownGateways = () => gatewaysToPeers(streams.rows.view.tables, datacenter);
         return new PeerDialer(datacenter, streams, { clock, random, logger: logger.child('peering'), ownGateways });
       },

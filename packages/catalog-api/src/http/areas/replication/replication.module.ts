@@ -18,22 +18,20 @@ import {
   TokenLookup,
   type TaskPorts,
 } from '@tribune/federation';
-import type { Clock, Logger, Metrics, Random } from '@tribune/platform';
 import type { StateApi } from '@tribune/protocol';
 import { Fence, Writes } from '@tribune/replica';
-import type { AgentControl, CatalogApiOptions } from '../../../wiring/options';
+import type { CatalogApiOptions } from '../../../wiring/options';
 import { constructed } from '../../../wiring/constructed';
 import {
   ACCESS,
   CLOCK,
-  CONTROL,
   LOGGER,
-  METRICS,
   OPTIONS,
   RANDOM,
   REPLICATION_TOKEN,
   STATE,
   VIEW,
+  COLLABORATORS,
 } from '../../../wiring/tokens';
 import { FederationController } from './federation.controller';
 import { KeyReplicationController } from './key-replication.controller';
@@ -43,6 +41,7 @@ import { Sources } from './sources';
 import { OwnWork } from '../../own-work';
 import { AclModule } from '../acl/acl.module';
 import { PeeringModule } from '../peering/peering.module';
+import type { CatalogApiCollaborators } from '../../../core/collaborators';
 
 const PORTS = Symbol('ports of replication');
 
@@ -64,15 +63,12 @@ const PORTS = Symbol('ports of replication');
     constructed(CopyReview, OPTIONS, CopyTrust, CopyComparison, PrimaryReplication, Fence, CLOCK, RANDOM, LOGGER),
     {
       provide: PORTS,
-      inject: [Sources, REPLICATION_TOKEN, CopyTrust, CLOCK, RANDOM, LOGGER, METRICS],
+      inject: [Sources, REPLICATION_TOKEN, CopyTrust, COLLABORATORS],
       useFactory: (
         { view, writes, datacenters, fence }: Sources,
         token: () => string,
         trust: CopyTrust,
-        clock: Clock,
-        random: Random,
-        logger: Logger,
-        metrics: Metrics,
+        { clock, random, logger, metrics }: CatalogApiCollaborators,
       ): TaskPorts => ({
         ...{ view, writes, datacenters, fence, token, trust, clock, random },
         logger: logger.child('replication'),
@@ -87,14 +83,14 @@ const PORTS = Symbol('ports of replication');
     },
     {
       provide: SingleTasks,
-      inject: [OPTIONS, STATE, PORTS, PrimaryReplication, PeerDialer, CONTROL],
+      inject: [OPTIONS, STATE, PORTS, PrimaryReplication, PeerDialer, COLLABORATORS],
       useFactory: (
         options: CatalogApiOptions,
         state: StateApi,
         ports: TaskPorts,
         fromPrimary: PrimaryReplication,
         dialer: PeerDialer,
-        control: AgentControl,
+        { control }: CatalogApiCollaborators,
       ) => {
         const { view, clock, logger } = ports;
         const tasks = options.server ? [...replicationTasks(options, fromPrimary, ports), dialer] : [];
