@@ -1,13 +1,13 @@
 import 'reflect-metadata';
 import type { Duplex } from 'node:stream';
-import type { DynamicModule, INestApplicationContext } from '@nestjs/common';
+import { type DynamicModule, type INestApplicationContext, Module, type InjectionToken } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
 import { ClientLimits } from '@tribune/client-limits';
 import { PeerAcceptor, TokenLookup } from '@tribune/federation';
 import type { Startable } from '@tribune/platform';
 import { unavailable, type PeerCalls, type ServedExchange } from '@tribune/protocol';
 import type { CatalogApiCollaborators } from './core/collaborators';
-import { CoreModule, SharedCoreModule } from './core/core.module';
+import { CoreModule } from './core/core.module';
 import { GrpcModule, type PublicApi } from './grpc/grpc.module';
 import { AreasModule } from './http/areas/areas.module';
 import { Listeners } from './http/areas/listeners';
@@ -16,6 +16,15 @@ import { OwnWork } from './http/own-work';
 import { catalogApiDefaults, type CatalogApiSettings, type CatalogApiOptions } from './wiring/options';
 
 const NOT_RUNNING = 'the HTTP API of this server is not running';
+
+/** Gives the HTTP application the providers of the running core. */
+@Module({})
+class SharedCoreModule {
+  static of({ exports }: DynamicModule, core: INestApplicationContext): DynamicModule {
+    const providers = (exports as InjectionToken[]).map((provide) => ({ provide, useValue: core.get(provide) }));
+    return { module: SharedCoreModule, global: true, providers, exports };
+  }
+}
 
 /** The front end. The core and HTTP are a Nest application each, because they run for different times (decision 0006). */
 export class CatalogApi {

@@ -6,7 +6,7 @@ export { Datacenters } from './datacenters/datacenters';
 export { JsonCatalog } from './datacenters/json-catalog';
 export { PrimaryDatacenter } from './datacenters/primary-datacenter';
 export { RemoteWrites } from './datacenters/remote-writes';
-export { noRemoteCatalogs, otherDatacenter, type RemoteCatalogs } from './datacenters/remote-catalogs';
+export { otherDatacenter, type RemoteCatalogs } from './datacenters/remote-catalogs';
 export { SharedWatches } from './datacenters/shared-watches';
 export { roundTrip } from './datacenters/distances';
 export { GatewayDialer } from './datacenters/gateway-dialer';

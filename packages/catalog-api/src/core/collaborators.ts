@@ -1,7 +1,7 @@
 import type { Agent } from 'node:http';
 import type { AccessControl } from '@tribune/acl';
 import type { ClientLimits } from '@tribune/client-limits';
-import type { Datacenters, RemoteCatalogs } from '@tribune/federation';
+import type { Datacenters } from '@tribune/federation';
 import type {
   Clock,
   Logger,
@@ -72,8 +72,6 @@ export interface CatalogApiCollaborators {
   readonly watches?: Watches;
   /** What the reads and watches of gRPC use instead. They also serve DNS, which waits while no server is known. */
   readonly forGrpc?: Partial<Pick<CatalogApiCollaborators, 'state' | 'journal' | 'view' | 'access'>>;
-  /** The catalogs of other datacenters. @default from `datacenters` */
-  readonly remote?: RemoteCatalogs;
   /** Of connections to servers. @default 'plain' */
   readonly serverSecurity?: Security;
   /** Connections to servers, for an agent that answers nothing from a copy of the state. */

@@ -1,12 +1,4 @@
-import {
-  Inject,
-  Module,
-  type DynamicModule,
-  type INestApplicationContext,
-  type InjectionToken,
-  type OnApplicationShutdown,
-  type Provider,
-} from '@nestjs/common';
+import { Inject, Module, type DynamicModule, type OnApplicationShutdown, type Provider } from '@nestjs/common';
 import { NO_ACCESS_CONTROL } from '@tribune/acl';
 import { Datacenters, PeerReads } from '@tribune/federation';
 import { askedState, EntryWrites, Fence, LeaderHold, LeaderWatch, RequestBudget, Writes } from '@tribune/replica';
@@ -62,15 +54,6 @@ export class CoreModule implements OnApplicationShutdown {
   }
 }
 
-/** Gives an application that starts later, and ends earlier, the providers of a running core. */
-@Module({})
-export class SharedCoreModule {
-  static of({ exports }: DynamicModule, core: INestApplicationContext): DynamicModule {
-    const providers = (exports as InjectionToken[]).map((provide) => ({ provide, useValue: core.get(provide) }));
-    return { module: SharedCoreModule, global: true, providers, exports };
-  }
-}
-
 function valuesOf(options: CatalogApiOptions, given: CatalogApiCollaborators): Provider[] {
   const { state, metrics, clock, serverSecurity: security = 'plain' } = given;
   const { datacenter, dnsDomains, limits, server } = options;
@@ -92,7 +75,6 @@ function valuesOf(options: CatalogApiOptions, given: CatalogApiCollaborators): P
     { provide: tokens.METRICS, useValue: metrics },
     { provide: tokens.SERVER_SECURITY, useValue: security },
     { provide: Datacenters, useValue: datacenters },
-    { provide: tokens.REMOTE_CATALOGS, useValue: given.remote ?? datacenters },
     { provide: QUERY_RESOURCES, useValue: createQueryResources(limits) },
     { provide: Watches, useValue: given.watches ?? new Watches({ ...given, ...given.forGrpc }) },
   ];

@@ -1,4 +1,4 @@
-import { otherDatacenter, PeerReads, SharedWatches, type RemoteCatalogs } from '@tribune/federation';
+import { otherDatacenter, PeerReads, SharedWatches, Datacenters } from '@tribune/federation';
 import { tokenAbroad } from '@tribune/pipeline/forwarding';
 import { keyOf } from '@tribune/pipeline';
 import type { CatalogApi, LocalCalls, QueryExecution, QueryResponse } from '@tribune/protocol';
@@ -15,7 +15,7 @@ import { Inject, Injectable } from '@nestjs/common';
 import type { CatalogApiCollaborators } from '../core/collaborators';
 import type { QueryResources } from '../core/queries/query-run';
 import type { CatalogApiOptions } from '../wiring/options';
-import { COLLABORATORS, OPTIONS, QUERY_RESOURCES, REMOTE_CATALOGS } from '../wiring/tokens';
+import { COLLABORATORS, OPTIONS, QUERY_RESOURCES } from '../wiring/tokens';
 import { inTenant, PublicCalls, type Asker } from './public-calls';
 
 type Catalog = LocalCalls<CatalogApi>;
@@ -32,7 +32,7 @@ export class CatalogHandlers {
     private readonly queries: PreparedQueryService,
     private readonly peers: PeerReads,
     private readonly watches: Watches,
-    @Inject(REMOTE_CATALOGS) private readonly remote: RemoteCatalogs,
+    private readonly remote: Datacenters,
     @Inject(OPTIONS) private readonly options: CatalogApiOptions,
     @Inject(COLLABORATORS) private readonly given: CatalogApiCollaborators,
     @Inject(QUERY_RESOURCES) resources: QueryResources,

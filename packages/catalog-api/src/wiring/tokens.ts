@@ -21,5 +21,4 @@ export const REPLICATION_TOKEN = Symbol('ReplicationToken');
 export const DNS_RULES = Symbol('DnsRules');
 export const SERVER_SECURITY = Symbol('ServerSecurity');
 export const CONTROL = Symbol('AgentControl');
-export const REMOTE_CATALOGS = Symbol('RemoteCatalogs');
 export const QUERY_RESOURCES = Symbol('QueryResources');

@@ -121,6 +121,7 @@ export class Datacenters implements Startable, RemoteCatalogs {
     const members = (await membership.members('wan')).filter(
       ({ tags, status }) => tags.role === 'consul' && tags.dc && status !== 'left',
     );
+    if (members.length === 0) return [own];
     const place = async ({ name, tags }: (typeof members)[number]): Promise<PlacedServer> => ({
       datacenter: tags.dc!,
       coordinate: await membership.coordinate('wan', name),

@@ -75,9 +75,3 @@ export function otherDatacenter(
 
 const NAME_IDS = { idOf: (name: string) => name, idOfKey: (name: string) => name };
 const NODE_IDS = { idOf: ({ node }: Node) => node, idOfKey: (name: string) => name };
-
-/** Nothing beyond this datacenter can be reached. */
-export const noRemoteCatalogs = (datacenter: string): RemoteCatalogs => ({
-  names: async () => [datacenter],
-  catalogFor: () => undefined,
-});

@@ -5,7 +5,7 @@ import { NO_ACCESS_CONTROL, TokenResolver } from '@tribune/acl';
 import { CatalogApi } from '@tribune/catalog-api';
 import type { AgentConfig } from '@tribune/config';
 import { createDnsGateway } from '@tribune/dns-gateway';
-import { Datacenters, noRemoteCatalogs } from '@tribune/federation';
+import { Datacenters } from '@tribune/federation';
 import { inSequence, Metrics, silentLogger, systemClock, systemRandom, type LogSource } from '@tribune/platform';
 import { type MembershipApi } from '@tribune/protocol';
 import { TenancySwitch } from '@tribune/replica';
@@ -64,7 +64,6 @@ async function compose(config: AgentConfig, socketPath: string, { view, manageme
     tenancy: new TenancySwitch({ ...ports, view, state }),
     membership: absent<MembershipApi>('gossip', { members: async () => [] }),
     journal: absent<never>('history'),
-    remote: noRemoteCatalogs(datacenter),
   };
   const dnsOptions = dnsOptionsOf(config);
   const api = new CatalogApi(

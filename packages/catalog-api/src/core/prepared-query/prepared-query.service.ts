@@ -1,6 +1,6 @@
 import { Inject, Injectable } from '@nestjs/common';
 import { enforceEntry, VisibleTables } from '@tribune/acl';
-import { PeerReads, type RemoteCatalogs } from '@tribune/federation';
+import { PeerReads, Datacenters } from '@tribune/federation';
 import { tokenAbroad } from '@tribune/pipeline/forwarding';
 import type { PreparedQuery, ServiceQuery } from '@tribune/http-api';
 import { answeredHere, Forward, TO_SERVER, type Caller } from '@tribune/pipeline';
@@ -14,7 +14,7 @@ import { conflictOf, findQuery, isAboveQuery, type StoredQuery } from '@tribune/
 import { inDefaultTenant, inPartition, NO_NAME, tenantOf, unscoped, type StoredName } from '@tribune/tenancy';
 import { readRows, type ReadingCall } from '../calls/row-reader';
 import type { QueryResources } from '../queries/query-run';
-import { CLOCK, LOGGER, OPTIONS, QUERY_RESOURCES, RANDOM, REMOTE_CATALOGS, VIEW } from '../../wiring/tokens';
+import { CLOCK, LOGGER, OPTIONS, QUERY_RESOURCES, RANDOM, VIEW } from '../../wiring/tokens';
 import { serviceOf } from './definition';
 import { requireIndex } from '../calls/refusals';
 import { instanceTopics } from '../catalog/topics';
@@ -68,7 +68,7 @@ export class PreparedQueryService {
     @Inject(VIEW) private readonly view: View,
     private readonly entryWrites: EntryWrites,
     @Inject(QUERY_RESOURCES) private readonly resources: QueryResources,
-    @Inject(REMOTE_CATALOGS) remote: RemoteCatalogs,
+    remote: Datacenters,
     private readonly peers: PeerReads,
     @Inject(RANDOM) private readonly random: Random,
     @Inject(CLOCK) clock: Clock,

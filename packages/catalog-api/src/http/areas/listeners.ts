@@ -26,8 +26,8 @@ import { Forwarder } from '../forwarder';
 import { HttpServer } from '../http-server';
 import { CatalogApiMetrics, RequestCounter } from '../request-metrics';
 import { RequestTokens } from '../request-tokens';
-import { routerOf } from '../route-table';
-import type { Router } from '../router';
+import { routesOf } from '../route';
+import { Router } from '../router';
 import { pageSettings } from './web-ui/page-settings';
 import { Site } from './web-ui/site';
 
@@ -88,7 +88,9 @@ export class Listeners implements OnModuleInit, BeforeApplicationShutdown, OnApp
     const { options, metrics } = this;
     const { https, view, clientLimits, otherConnections } = this.collaborators;
     const { logger } = this.dispatcher;
-    const router = routerOf(this.discovery);
+    const router = new Router();
+    for (const { instance } of this.discovery.getControllers())
+      for (const route of routesOf(instance as object)) router.add(route);
     clientLimits?.follow(view, tokenDirectory(this.tokens.access));
     const cap = new ConnectionCap(
       () => options.limits.httpMaxConnsPerClient,

@@ -1,6 +1,6 @@
 import { Controller, Inject } from '@nestjs/common';
 import { toRead } from '@tribune/acl';
-import { type RemoteCatalogs, RemoteWrites } from '@tribune/federation';
+import { RemoteWrites, Datacenters } from '@tribune/federation';
 import { deregisterRequest, instanceRecord, nodeRecord, registerRequest, serviceNodeRecord } from '@tribune/http-api';
 import { registerCommand } from '@tribune/state-store';
 import { badRequest, serverError } from '@tribune/platform/http-error';
@@ -15,7 +15,7 @@ import { json, type Reply, type Answering } from '../../reply';
 import { Serves } from '../../route';
 import { decodeBytes, explained } from '../../decode-body';
 import type { CatalogApiOptions } from '../../../wiring/options';
-import { OPTIONS, REMOTE_CATALOGS } from '../../../wiring/tokens';
+import { OPTIONS } from '../../../wiring/tokens';
 import { agentTargets } from './agent-targets';
 import { CatalogService } from './catalog.service';
 import { nodeMetaOf, onNodesWith, tagsOf, topicsOfNode, topicsOfService, rowSelectionOf } from './query-parameters';
@@ -28,7 +28,7 @@ export class CatalogController {
     private readonly catalog: CatalogService,
     private readonly reads: Reads,
     @Inject(OPTIONS) private readonly options: CatalogApiOptions,
-    @Inject(REMOTE_CATALOGS) private readonly datacenterNames: Pick<RemoteCatalogs, 'names'>,
+    private readonly datacenterNames: Datacenters,
     private readonly remote: RemoteWrites,
   ) {}
 

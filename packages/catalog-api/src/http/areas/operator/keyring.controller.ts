@@ -1,6 +1,6 @@
 import { Controller, Inject } from '@nestjs/common';
 import { toRead, toWrite } from '@tribune/acl';
-import { RemoteWrites, type RemoteCatalogs } from '@tribune/federation';
+import { RemoteWrites, Datacenters } from '@tribune/federation';
 import { keyringRequest, parseGoBool } from '@tribune/http-api';
 import { partitionOfPool } from '@tribune/model';
 import { messageOf } from '@tribune/platform';
@@ -12,7 +12,7 @@ import { empty, json, type Reply } from '../../reply';
 import { Serves } from '../../route';
 import { decodeBytes } from '../../decode-body';
 import type { CatalogApiOptions } from '../../../wiring/options';
-import { MEMBERSHIP, OPTIONS, REMOTE_CATALOGS } from '../../../wiring/tokens';
+import { MEMBERSHIP, OPTIONS } from '../../../wiring/tokens';
 
 type Change = 'install' | 'use' | 'remove';
 
@@ -30,7 +30,7 @@ export class KeyringController {
   constructor(
     @Inject(MEMBERSHIP) private readonly membership: MembershipApi,
     @Inject(OPTIONS) private readonly options: CatalogApiOptions,
-    @Inject(REMOTE_CATALOGS) private readonly datacenters: Pick<RemoteCatalogs, 'names'>,
+    private readonly datacenters: Datacenters,
     private readonly remote: RemoteWrites,
   ) {}
 

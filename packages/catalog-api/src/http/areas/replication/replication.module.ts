@@ -18,21 +18,10 @@ import {
   TokenLookup,
   type TaskPorts,
 } from '@tribune/federation';
-import type { StateApi } from '@tribune/protocol';
 import { Fence, Writes } from '@tribune/replica';
 import type { CatalogApiOptions } from '../../../wiring/options';
 import { constructed } from '../../../wiring/constructed';
-import {
-  ACCESS,
-  CLOCK,
-  LOGGER,
-  OPTIONS,
-  RANDOM,
-  REPLICATION_TOKEN,
-  STATE,
-  VIEW,
-  COLLABORATORS,
-} from '../../../wiring/tokens';
+import { ACCESS, CLOCK, LOGGER, OPTIONS, RANDOM, VIEW, COLLABORATORS } from '../../../wiring/tokens';
 import { FederationController } from './federation.controller';
 import { KeyReplicationController } from './key-replication.controller';
 import { ReplicationController } from './replication.controller';
@@ -63,12 +52,11 @@ const PORTS = Symbol('ports of replication');
     constructed(CopyReview, OPTIONS, CopyTrust, CopyComparison, PrimaryReplication, Fence, CLOCK, RANDOM, LOGGER),
     {
       provide: PORTS,
-      inject: [Sources, REPLICATION_TOKEN, CopyTrust, COLLABORATORS],
+      inject: [Sources, CopyTrust, COLLABORATORS],
       useFactory: (
         { view, writes, datacenters, fence }: Sources,
-        token: () => string,
         trust: CopyTrust,
-        { clock, random, logger, metrics }: CatalogApiCollaborators,
+        { clock, random, logger, metrics, replicationToken: token = () => '' }: CatalogApiCollaborators,
       ): TaskPorts => ({
         ...{ view, writes, datacenters, fence, token, trust, clock, random },
         logger: logger.child('replication'),
@@ -83,14 +71,13 @@ const PORTS = Symbol('ports of replication');
     },
     {
       provide: SingleTasks,
-      inject: [OPTIONS, STATE, PORTS, PrimaryReplication, PeerDialer, COLLABORATORS],
+      inject: [OPTIONS, PORTS, PrimaryReplication, PeerDialer, COLLABORATORS],
       useFactory: (
         options: CatalogApiOptions,
-        state: StateApi,
         ports: TaskPorts,
         fromPrimary: PrimaryReplication,
         dialer: PeerDialer,
-        { control }: CatalogApiCollaborators,
+        { state, control }: CatalogApiCollaborators,
       ) => {
         const { view, clock, logger } = ports;
         const tasks = options.server ? [...replicationTasks(options, fromPrimary, ports), dialer] : [];
