@@ -93,6 +93,20 @@ describe('settings that only the client agent has hold for the requests that it 
     expect(await statusOf(server, `PUT /kv/${key}`, 'x')).toBe(refusal);
   });
 
+  test.each(['a ', '/a', 'a/../b'])('the key %j, in a transaction and over gRPC', async (key) => {
+    const txn = JSON.stringify([{ KV: { Verb: 'set', Key: key } }]);
+    const statusesAt = async (one) => [
+      await statusOf(one, 'PUT /txn', txn),
+      await grpcStatusOf(one, 'put', { key }),
+      await grpcStatusOf(one, 'txn', { ops: [{ verb: 'SET', key }] }),
+    ];
+    expect(await statusesAt(agent)).toEqual([200, 'OK', 'OK']);
+    for (const one of [server, client]) {
+      expect(await statusesAt(one)).toEqual([400, 'INVALID_ARGUMENT', 'INVALID_ARGUMENT']);
+      expect(await grpcStatusOf(one, 'delete', { key })).toBe('OK');
+    }
+  });
+
   test.each([
     ['', 'stale'],
     ['?passing', 'stale'],

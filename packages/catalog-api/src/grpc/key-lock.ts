@@ -59,7 +59,7 @@ export class KeyLock {
   /** Resolves with the fencing token, or with undefined if the client does not wait or has left. */
   async acquire({ value, noWait }: LockRequest): Promise<number | undefined> {
     const { kv, view, served } = this.parts;
-    kv.checkValue(value);
+    kv.checkStored(this.key, value);
     // The transaction checks what was read, so a free lock needs no fence. Every other outcome is decided after one.
     let found = await this.read(true).catch(() => undefined);
     if (typeof found !== 'number' || view.tables.kv.get(this.key)?.session) found = await this.read(false);

@@ -55,6 +55,7 @@ import type { Forwarding } from './methods';
 import type { List, RowKind } from './pages';
 import type { PublicState } from './public-state';
 import { ENTRIES, KEYS } from './row-kinds';
+import { keyProblem } from '../core/kv/key-rules';
 
 const under = (prefix: StoredName): readonly Topic[] => [{ kind: 'kvPrefix', prefix }];
 const UINT64_MAX = 2n ** 64n - 1n;
@@ -89,8 +90,7 @@ export class PublicKv implements Forwarding<KvApi> {
   }
 
   async put(request: KvPut): Promise<{ readonly revision: number; readonly written: boolean }> {
-    checkKey('key', request.key);
-    this.checkValue(request.value);
+    this.checkStored(request.key, request.value);
     checkFlags('flags', request.flags ?? 0n);
     checkCondition(request);
     const command = { type: 'kv', operation: putOperation(request) } as const;
@@ -147,7 +147,9 @@ export class PublicKv implements Forwarding<KvApi> {
     return past.tables;
   }
 
-  checkValue(value: Uint8Array): void {
+  checkStored(key: StoredName, value: Uint8Array): void {
+    checkKey('key', key);
+    checkAccepted('key', { verb: 'set', key }, this.collaborators.limits);
     checkValue('value', value, this.collaborators.limits.kvMaxValueSize);
   }
 
@@ -155,7 +157,7 @@ export class PublicKv implements Forwarding<KvApi> {
     if (operations.length === 0) throw invalidArgument('ops', 'is empty');
     if (operations.length > KV_TXN_OPERATIONS_MAX)
       throw invalidArgument('ops', `has more than ${KV_TXN_OPERATIONS_MAX} operations`);
-    operations.forEach((operation, at) => checkOperation(operation, at, this.collaborators.limits.kvMaxValueSize));
+    operations.forEach((operation, at) => checkOperation(operation, at, this.collaborators.limits));
     const commands = operations.map((operation): TxnOperation => ({ kind: 'kv', operation }));
     return isReadOnlyTxn(commands)
       ? this.readTxn(
@@ -239,11 +241,12 @@ function committed(revision: number, all: readonly TxnResult[]): KvTxnOutcome {
   };
 }
 
-function checkOperation(operation: KvTxnOp, position: number, valueBytesMax: number): void {
+function checkOperation(operation: KvTxnOp, position: number, limits: KeyLimits): void {
   const field = `ops[${position}]`;
   const isTree = operation.verb === 'get-tree' || operation.verb === 'delete-tree';
   if (!isTree) checkKey(`${field}.key`, operation.key);
-  if ('value' in operation) checkValue(`${field}.value`, operation.value, valueBytesMax);
+  checkAccepted(`${field}.key`, operation, limits);
+  if ('value' in operation) checkValue(`${field}.value`, operation.value, limits.kvMaxValueSize);
   if ('flags' in operation) checkFlags(`${field}.flags`, operation.flags);
   if ('session' in operation && operation.session === '') throw invalidArgument(`${field}.session`, 'is empty');
 }
@@ -255,6 +258,11 @@ function checkCondition({ condition }: KvPut): void {
 
 function checkKey(field: string, key: string): void {
   if (localName(key) === '') throw invalidArgument(field, 'is empty');
+}
+
+function checkAccepted(field: string, { verb, key }: Pick<KvTxnOp, 'verb' | 'key'>, limits: KeyLimits): void {
+  const problem = keyProblem(verb, localName(key), limits);
+  if (problem !== undefined) throw invalidArgument(field, `is refused: ${problem}`);
 }
 
 function checkValue(field: string, value: Uint8Array, bytesMax: number): void {

@@ -8,6 +8,7 @@ import { PRINTABLE } from './permission';
 export const SENDER_METADATA = 'x-tribune-sender-bin';
 
 const VALUE_LIMIT_METADATA = 'x-tribune-value-limit';
+const ANY_KEY_METADATA = 'x-tribune-any-key';
 const KNOWN_TOKEN_METADATA = 'x-tribune-known-token';
 const DEFAULT_INTENTION_METADATA = 'x-tribune-default-intention';
 
@@ -52,6 +53,7 @@ export function withSender(metadata: Metadata, sender: Sender | undefined): Meta
   const own = metadata.clone();
   own.set(SENDER_METADATA, Buffer.from(`${sender.address} ${senderNode(sender)}`));
   if (sender.valueBytesMax !== undefined) own.set(VALUE_LIMIT_METADATA, String(sender.valueBytesMax));
+  if (sender.allowsAnyKey) own.set(ANY_KEY_METADATA, '1');
   if (sender.hasKnownToken) own.set(KNOWN_TOKEN_METADATA, '1');
   if (sender.defaultIntention === 'deny') own.set(DEFAULT_INTENTION_METADATA, 'deny');
   return own;
@@ -64,6 +66,7 @@ function decoded(text: string, { metadata }: Call): Sender {
     address,
     node: localName(node),
     ...(isQualified(node) && { partition: tenantOf(node).partition }),
+    ...(metadata.get(ANY_KEY_METADATA).length > 0 && { allowsAnyKey: true }),
     ...(metadata.get(DEFAULT_INTENTION_METADATA)[0] === 'deny' && { defaultIntention: 'deny' }),
   };
   if (metadata.get(KNOWN_TOKEN_METADATA).length > 0) return { ...sender, hasKnownToken: true };

@@ -33,14 +33,17 @@ export class KeyRules {
   of(sender: Sender | undefined): KeyLimits {
     const { own } = this;
     if (sender?.valueBytesMax === undefined) return own;
-    return { ...own, kvMaxValueSize: valueLimitOf(sender.valueBytesMax, own.kvMaxValueSize) };
+    const kvMaxValueSize = valueLimitOf(sender.valueBytesMax, own.kvMaxValueSize);
+    return { ...own, kvMaxValueSize, allowsAnyKey: own.allowsAnyKey || sender.allowsAnyKey === true };
   }
 }
 
-/**
- * What is wrong with a key that a transaction stores. Reads and deletions still reach the keys that were stored without this check.
- */
-export function storedKeyProblem(key: string): string | undefined {
+/** These verbs can create a key. Reads and deletions still reach the keys that were stored without a check. */
+const STORES: ReadonlySet<string> = new Set(['set', 'cas', 'lock', 'unlock']);
+
+/** Returns what is wrong with the key of an operation that no URL names. */
+export function keyProblem(verb: string, key: string, limits: Pick<KeyLimits, 'allowsAnyKey'>): string | undefined {
+  if (limits.allowsAnyKey || !STORES.has(verb)) return undefined;
   return key.startsWith('/') ? "invalid key name, must not begin with '/'" : problemOf(key);
 }
 

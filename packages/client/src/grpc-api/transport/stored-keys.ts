@@ -2,7 +2,7 @@ import { unescape } from 'node:querystring';
 import { TribuneError } from '../../errors';
 
 /*
- * The gRPC API stores any key, and the HTTP API does not. The transport refuses to write what HTTP refuses by default, so that a
+ * The gRPC API stores keys that no URL can name. The transport refuses to write what HTTP refuses by default, so that a
  * program behaves alike over both. It still reads and deletes such keys.
  */
 

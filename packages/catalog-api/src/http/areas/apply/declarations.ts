@@ -27,7 +27,7 @@ import {
 import { decodeObject } from '../../decode-body';
 import { filterProblem } from '../../../core/queries/filter/filter';
 import { chosenTenant } from '../../request-tenant';
-import { storedKeyProblem } from '../../../core/kv/key-rules';
+import { keyProblem } from '../../../core/kv/key-rules';
 import { problemOf, templateProblem } from '../../../core/prepared-query/problem';
 import type { Draft } from './draft';
 import { KEY, type ObjectId, type Row } from './objects';
@@ -67,12 +67,13 @@ function nameIn(tenant: Tenant, name: string): StoredName {
 }
 
 function key(draft: Draft, json: string): readonly [ObjectId, Row] {
-  const { allowsAnyKey, kvMaxValueSize } = draft.surroundings.keyLimits;
+  const { keyLimits } = draft.surroundings;
+  const { kvMaxValueSize } = keyLimits;
   const given = decoded(draft, json, declaredKey);
   const value = Buffer.from(given.Value, 'base64');
   if (given.Key === '') refuse('Key is required');
   if (given.Key.startsWith(RECORD_PREFIX)) refuse(`the keys below ${RECORD_PREFIX} are the records of directories`);
-  if (!allowsAnyKey) refuse(storedKeyProblem(given.Key));
+  refuse(keyProblem('set', given.Key, keyLimits));
   if (value.toString('base64') !== given.Value) refuse('Value is not in base64');
   if (value.length > kvMaxValueSize) refuse(`the value is too large (${value.length} > ${kvMaxValueSize} bytes)`);
   const name = nameIn(tenantIn(draft, given), given.Key);

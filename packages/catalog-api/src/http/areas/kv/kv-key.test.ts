@@ -1,5 +1,5 @@
 import { kvKey } from './kv-key';
-import { storedKeyProblem } from '../../../core/kv/key-rules';
+import { keyProblem } from '../../../core/kv/key-rules';
 
 test.each([
   ['a/b', 'a/b'],
@@ -26,5 +26,5 @@ test.each([
   ['/a', "invalid key name, must not begin with '/'"],
   ['a/../b', 'invalid key name, path traversal is not allowed'],
 ])('a transaction that stores %j: %s', (key, problem) => {
-  expect(storedKeyProblem(key)).toBe(problem);
+  expect(keyProblem('set', key, { allowsAnyKey: false })).toBe(problem);
 });

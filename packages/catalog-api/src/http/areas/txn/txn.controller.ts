@@ -15,7 +15,7 @@ import { decodeBytes } from '../../decode-body';
 import type { CatalogApiOptions } from '../../../wiring/options';
 import { QueryRun, type QueryResources } from '../../../core/queries/query-run';
 import { OPTIONS, PERMITS, QUERY_RESOURCES } from '../../../wiring/tokens';
-import { storedKeyProblem } from '../../../core/kv/key-rules';
+import { keyProblem } from '../../../core/kv/key-rules';
 import { BULK_KEYS_MAX } from '../kv/bulk-limits';
 import { bulkBytesMax, checkBulk, isBulk } from './bulk-request';
 import { operationCodeOf } from '../kv/operation-code';
@@ -24,8 +24,6 @@ import { namesTenant, qualifiedOperation, storedOperation } from './txn-tenants'
 import { asLasting, errorJson, operationsOf, resultJson, txnRequest, writes, type TxnRequest } from './txn.json';
 import { TxnService } from './txn.service';
 
-/** Verbs that can create a key. */
-const STORES: ReadonlySet<string> = new Set(['set', 'cas', 'lock', 'unlock']);
 /** A body without such a verb goes to a server unparsed. A server can handle any transaction, so a miss does no harm. */
 const MAY_WRITE = /"(?:set|cas|lock|unlock|delete[a-z-]*)"/;
 const SIZE_HELP = 'See https://developer.hashicorp.com/docs/agent/config/config-files#txn_max_req_len.';
@@ -91,22 +89,18 @@ export class TxnController {
   }
 
   private requestIn(body: Buffer, call: Call): TxnRequest {
-    const { allowsAnyKey, kvMaxValueSize } = call.keyLimits;
+    const { kvMaxValueSize } = call.keyLimits;
     const request = decodeBytes(call, body, txnRequest, true, 'Failed to parse body: ') ?? [];
     const countMax = isBulk(call) ? BULK_KEYS_MAX : KV_TXN_OPERATIONS_MAX;
     if (request.length > countMax)
       throw new HttpError(413, `Transaction contains too many operations (${request.length} > ${countMax})`);
     for (const op of request) {
       if (!op?.KV) continue;
-      if (!allowsAnyKey && STORES.has(op.KV.Verb)) this.checkKey(op.KV.Key);
+      const problem = keyProblem(op.KV.Verb, op.KV.Key, call.keyLimits);
+      if (problem !== undefined) throw badRequest(`Invalid key in transaction: ${problem}`);
       this.checkValueSize(op.KV.Key, op.KV.Value?.length ?? 0, kvMaxValueSize);
     }
     return request;
-  }
-
-  private checkKey(key: string): void {
-    const problem = storedKeyProblem(key);
-    if (problem !== undefined) throw badRequest(`Invalid key in transaction: ${problem}`);
   }
 
   private checkValueSize(key: string, bytes: number, kvMaxValueSize: number): void {
