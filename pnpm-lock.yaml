@@ -181,6 +181,9 @@ importers:
       '@tribune/acl':
         specifier: workspace:*
         version: link:../acl
+      '@tribune/cloud':
+        specifier: workspace:*
+        version: link:../cloud
       '@tribune/http-api':
         specifier: workspace:*
         version: link:../http-api
@@ -275,6 +278,9 @@ importers:
       '@tribune/client-limits':
         specifier: workspace:*
         version: link:../client-limits
+      '@tribune/cloud':
+        specifier: workspace:*
+        version: link:../cloud
       '@tribune/config-entry':
         specifier: workspace:*
         version: link:../config-entry
@@ -478,9 +484,27 @@ importers:
 
   packages/cloud:
     dependencies:
+      '@aws-sdk/credential-provider-http':
+        specifier: 3.973.7
+        version: 3.973.7
+      '@aws-sdk/nested-clients':
+        specifier: 3.998.15
+        version: 3.998.15
+      '@smithy/core':
+        specifier: 3.45.0
+        version: 3.45.0
+      '@smithy/credential-provider-imds':
+        specifier: 4.7.0
+        version: 4.7.0
+      '@smithy/signature-v4':
+        specifier: 5.9.0
+        version: 5.9.0
       '@tribune/platform':
         specifier: workspace:*
         version: link:../platform
+      '@xmldom/xmldom':
+        specifier: 0.9.12
+        version: 0.9.12
       yaml:
         specifier: 2.9.1
         version: 2.9.1
@@ -1042,24 +1066,6 @@ importers:
 
   packages/platform:
     dependencies:
-      '@aws-sdk/credential-provider-http':
-        specifier: 3.973.7
-        version: 3.973.7
-      '@aws-sdk/nested-clients':
-        specifier: 3.998.15
-        version: 3.998.15
-      '@smithy/core':
-        specifier: 3.45.0
-        version: 3.45.0
-      '@smithy/credential-provider-imds':
-        specifier: 4.7.0
-        version: 4.7.0
-      '@smithy/signature-v4':
-        specifier: 5.9.0
-        version: 5.9.0
-      '@xmldom/xmldom':
-        specifier: 0.9.12
-        version: 0.9.12
       asn1js:
         specifier: 4.1.0
         version: 4.1.0

@@ -2,8 +2,8 @@ import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createServer, type IncomingMessage, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { hashOf, signedHeaders } from '@tribune/cloud/aws';
 import { readLimited } from '@tribune/platform';
-import { hashOf, signedHeaders } from '@tribune/platform/aws';
 import { CliAgent } from './cli-agent';
 
 const SECRET = '11111111-2222-3333-4444-555555555555';

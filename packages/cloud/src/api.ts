@@ -1,5 +1,5 @@
 /** The parts that the JSON APIs of all clouds have in common. */
-import { askRemote, jsonOf, textOf, withRetries, type RemoteRequest } from '@tribune/platform/remote';
+import { askRemote, jsonOf, textOf, withRetries, type RemoteRequest } from './remote';
 
 /** A page has at least a hundred rows. */
 const PAGES_MAX = 1_000;

@@ -141,7 +141,7 @@ export { chosenHeapBytes, withinHeap, withinMemory } from './memory/memory-limit
 export { compressed, COMPRESSED_BYTES_MIN, decompressed } from './files/compression';
 export { largeBufferBytes, noteBuffer } from './memory/large-buffers';
 export { collectGarbage, collectUnusedCode } from './memory/collect-garbage';
-export { CLOUD_METADATA_VARIABLE } from './remote/metadata-variable';
+export { CLOUD_METADATA_VARIABLE } from './network/metadata-variable';
 export { setV8Flag, V8_TUNING_VARIABLE, v8Tuning, v8WarningsOf } from './memory/v8-flags';
 export {
   ownMemoryLimits,

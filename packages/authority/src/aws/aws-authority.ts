@@ -1,5 +1,5 @@
+import { environmentOf } from '@tribune/cloud/aws';
 import { certificatesIn } from '@tribune/platform';
-import { environmentOf } from '@tribune/platform/aws';
 import {
   authoritySettings,
   awsAuthoritySettings,

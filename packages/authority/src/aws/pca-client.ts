@@ -1,5 +1,5 @@
-import { askSigned, endpointFrom, environmentOf, findCredentials, regionalEndpoint } from '@tribune/platform/aws';
-import { textOf } from '@tribune/platform/remote';
+import { askSigned, endpointFrom, environmentOf, findCredentials, regionalEndpoint } from '@tribune/cloud/aws';
+import { textOf } from '@tribune/cloud/remote';
 import { messageOf, sleep, systemClock } from '@tribune/platform';
 
 type Members = Readonly<Record<string, unknown>>;

@@ -1,9 +1,9 @@
 import { createHmac } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
 import { systemClock } from '@tribune/platform';
-import { textsIn, xmlOf, textOf, withRetries, type Environment } from '@tribune/platform/remote';
 import { allPages, urlOf } from '../api';
 import { AZURE_CLOUDS, azureCloud, azureToken } from '../credentials/azure';
+import { textOf, textsIn, withRetries, xmlOf, type Environment } from '../remote';
 import { contentHeaders, sendWithFile, type Bucket } from './bucket';
 
 export interface AzureContainerSettings {

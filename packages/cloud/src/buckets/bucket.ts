@@ -3,7 +3,7 @@ import { createReadStream } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import type { IncomingMessage } from 'node:http';
 import type { Readable } from 'node:stream';
-import { askRemote, type RemoteRequest } from '@tribune/platform/remote';
+import { askRemote, type RemoteRequest } from '../remote';
 
 /** A store of objects. Requests are retried after transient errors. */
 export interface Bucket {

@@ -1,7 +1,7 @@
 import type { IncomingMessage } from 'node:http';
-import { jsonOf, textOf, withRetries, type Environment, type RemoteRequest } from '@tribune/platform/remote';
 import { allPages, bearer, urlOf } from '../api';
 import { googleToken } from '../credentials/google';
+import { jsonOf, textOf, withRetries, type Environment, type RemoteRequest } from '../remote';
 import { contentHeaders, sendWithFile, type Bucket } from './bucket';
 
 const SCOPE = 'https://www.googleapis.com/auth/devstorage.read_write';

@@ -1,6 +1,6 @@
 import { systemClock } from '@tribune/platform';
-import type { Temporary } from '@tribune/platform/remote';
 import { askJson } from '../api';
+import type { Temporary } from '../remote';
 
 /** The response of an OAuth 2.0 token endpoint. Azure's metadata services send the numbers as strings. */
 export interface TokenResponse {

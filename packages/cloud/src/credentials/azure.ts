@@ -1,8 +1,8 @@
 /** The one chain of Azure credentials. */
 import { readFile } from 'node:fs/promises';
 import { messageOf } from '@tribune/platform/coded-error';
-import { askMetadata, jsonOf, TemporarySecrets, type Environment, type Temporary } from '@tribune/platform/remote';
 import { urlOf } from '../api';
+import { askMetadata, jsonOf, TemporarySecrets, type Environment, type Temporary } from '../remote';
 import { accessTokenIn, requestToken } from './access-token';
 
 export interface AzureCloud {

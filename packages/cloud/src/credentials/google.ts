@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { systemClock } from '@tribune/platform';
 import { messageOf } from '@tribune/platform/coded-error';
 import { readTextFile } from '@tribune/platform/file-text';
-import { askMetadata, jsonOf, TemporarySecrets, type Environment, type Temporary } from '@tribune/platform/remote';
+import { askMetadata, jsonOf, TemporarySecrets, type Environment, type Temporary } from '../remote';
 import { accessTokenIn, requestToken } from './access-token';
 
 type CredentialsFile = Readonly<Record<string, string | undefined>>;

@@ -6,9 +6,9 @@ import { homedir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { promisify } from 'node:util';
 import { commentedText, readTextFile } from '@tribune/platform/file-text';
-import { jsonOf, TemporarySecrets, type Environment, type RemoteRequest } from '@tribune/platform/remote';
 import { parseDocument } from 'yaml';
 import { bearer } from '../api';
+import { jsonOf, TemporarySecrets, type Environment, type RemoteRequest } from '../remote';
 
 export interface KubernetesAccess extends Pick<RemoteRequest, 'headers' | 'tls'> {
   readonly server: string;

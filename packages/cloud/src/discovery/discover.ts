@@ -1,7 +1,7 @@
 import { messageOf } from '@tribune/platform/coded-error';
 import { nearest } from '@tribune/platform/nearest';
-import type { Environment } from '@tribune/platform/remote';
 import { addressesFrom, commandOf } from '../providers/exec';
+import type { Environment } from '../remote';
 import type { Provider } from './provider';
 import { PROVIDERS } from './providers';
 import { argumentsOf, EXEC, type Arguments } from './query';

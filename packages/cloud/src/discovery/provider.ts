@@ -1,4 +1,4 @@
-import type { Environment } from '@tribune/platform/remote';
+import type { Environment } from '../remote';
 import type { Arguments } from './query';
 
 export interface Provider {

@@ -1,7 +1,7 @@
-import { FORM } from '@tribune/platform/aws';
-import { elementsIn, textsIn, xmlOf, type Xml } from '@tribune/platform/remote';
 import { allPages } from '../api';
+import { FORM } from '../aws';
 import type { Arguments } from '../discovery/query';
+import { elementsIn, textsIn, xmlOf, type Xml } from '../remote';
 
 /** Sends a signed call to one service in one region, and returns the text of the response. */
 export type AwsApi = (headers: Readonly<Record<string, string>>, body: string) => Promise<string>;

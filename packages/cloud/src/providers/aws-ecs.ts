@@ -1,6 +1,6 @@
-import { jsonOf } from '@tribune/platform/remote';
 import { allPages } from '../api';
 import type { Arguments } from '../discovery/query';
+import { jsonOf } from '../remote';
 import type { AwsApi } from './aws-ec2';
 
 interface Task {

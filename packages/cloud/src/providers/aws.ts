@@ -1,3 +1,4 @@
+import { messageOf } from '@tribune/platform/coded-error';
 import {
   askSigned,
   configuredRegion,
@@ -6,11 +7,10 @@ import {
   findCredentials,
   machineRegion,
   preferredEndpoint,
-} from '@tribune/platform/aws';
-import { messageOf } from '@tribune/platform/coded-error';
-import { textOf, type Environment } from '@tribune/platform/remote';
+} from '../aws';
 import { missing, notAmong, type Provider } from '../discovery/provider';
 import type { Arguments } from '../discovery/query';
+import { textOf, type Environment } from '../remote';
 import { ADDRESS_TYPES, instanceAddresses, type AwsApi } from './aws-ec2';
 import { taskAddresses } from './aws-ecs';
 

@@ -1,7 +1,7 @@
 import { execFile } from 'node:child_process';
 import { isIP } from 'node:net';
-import type { Environment } from '@tribune/platform/remote';
 import { EXEC } from '../discovery/query';
+import type { Environment } from '../remote';
 
 const TIMEOUT_MS = 60_000;
 const OUTPUT_BYTES_MAX = 1 << 20;

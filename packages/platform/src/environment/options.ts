@@ -3,7 +3,7 @@ import { CodedError } from '../errors/coded-error';
 import { fileErrorText } from '../errors/file-error';
 import { exactText } from '../hcl/file-text';
 import { V8_TUNING_VARIABLE } from '../memory/v8-flags';
-import { CLOUD_METADATA_VARIABLE } from '../remote/metadata-variable';
+import { CLOUD_METADATA_VARIABLE } from '../network/metadata-variable';
 import { flagWordsOf } from '../text/go-flags';
 
 /** One option of a standalone service: `--grpc-address` on the command line, `TRIBUNE_GRPC_ADDRESS` in the environment. */

@@ -9,3 +9,4 @@ export { redirectOf, REQUESTS_MAX } from './redirect';
 export { sendRequest, type Asked, type RequestBody } from './send-request';
 export { acceptSloppyAnswer } from './sloppy-answers';
 export { expectedServer } from '../tls/server-name';
+export { throughGuard } from './through-guard';

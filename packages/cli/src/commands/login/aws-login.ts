@@ -1,4 +1,3 @@
-import { readLimited } from '@tribune/platform';
 import {
   askAws,
   environmentOf,
@@ -9,8 +8,9 @@ import {
   signedHeaders,
   type AwsCredentials,
   type SignatureScope,
-} from '@tribune/platform/aws';
-import { textsIn, xmlOf } from '@tribune/platform/remote';
+} from '@tribune/cloud/aws';
+import { textsIn, xmlOf } from '@tribune/cloud/remote';
+import { readLimited } from '@tribune/platform';
 import { CommandError } from '../../errors/command-error';
 import type { AwsFlags } from './aws-flags';
 

@@ -1,7 +1,7 @@
 import { rm } from 'node:fs/promises';
 import type { Readable } from 'node:stream';
 import type * as CloudModule from '@tribune/cloud';
-import type { Environment } from '@tribune/platform/remote';
+import type { Environment } from '@tribune/cloud/remote';
 import { snapshotNames, type SnapshotStore } from './snapshot-store';
 
 /** A bucket of Google Cloud Storage or a container of Azure Blob Storage. */

@@ -12,8 +12,8 @@ import {
   signedHeaders,
   type AwsCredentials,
   type AwsRole,
-} from '@tribune/platform/aws';
-import { textOf, textsIn, withRetries, xmlOf } from '@tribune/platform/remote';
+} from '@tribune/cloud/aws';
+import { textOf, textsIn, withRetries, xmlOf } from '@tribune/cloud/remote';
 import { objectUrl, type BucketAddress } from './s3-url';
 import { snapshotNames, type SnapshotStore } from './snapshot-store';
 

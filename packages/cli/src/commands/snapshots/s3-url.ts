@@ -1,5 +1,5 @@
 import { isIP } from 'node:net';
-import { encodedText, regionalEndpoint } from '@tribune/platform/aws';
+import { encodedText, regionalEndpoint } from '@tribune/cloud/aws';
 
 export interface BucketAddress {
   readonly bucket: string;

@@ -1,4 +1,4 @@
-import { CLOUD_METADATA_VARIABLE } from './metadata-variable';
+import { CLOUD_METADATA_VARIABLE } from '@tribune/platform/metadata-variable';
 import { askRemote, textOf, type RemoteRequest } from './request';
 
 export interface MetadataRequest extends Pick<RemoteRequest, 'method' | 'headers'> {

@@ -1,5 +1,5 @@
 import type { IncomingMessage } from 'node:http';
-import { systemClock } from '../clock/clock';
+import { systemClock } from '@tribune/platform/clock';
 import { withRetries } from '../remote/retries';
 import { askAws } from './request';
 import { hashOf, signedHeaders, type AwsCredentials, type SignatureScope } from './signature';

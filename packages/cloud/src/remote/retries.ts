@@ -1,4 +1,4 @@
-import { foregroundClock, sleep } from '../clock/clock';
+import { foregroundClock, sleep } from '@tribune/platform/clock';
 
 const ATTEMPTS_MAX = 4;
 const FIRST_PAUSE_MS = 250;

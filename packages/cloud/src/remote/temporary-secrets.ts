@@ -1,5 +1,5 @@
-import { systemClock } from '../clock/clock';
-import { BoundedMap } from '../limits/bounded-map';
+import { BoundedMap } from '@tribune/platform/bounded-map';
+import { systemClock } from '@tribune/platform/clock';
 
 export interface Temporary<T> {
   readonly value: T;

@@ -1,5 +1,5 @@
 /** The one chain of AWS credentials. Its order is that of Go's SDK, which Consul uses. */
-import { messageOf } from '../errors/coded-error';
+import { messageOf } from '@tribune/platform/coded-error';
 import type { Environment } from '../remote/request';
 import { TemporarySecrets, type Temporary } from '../remote/temporary-secrets';
 import { readProfile, type AwsProfile } from './profile';

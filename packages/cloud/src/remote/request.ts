@@ -2,11 +2,9 @@ import type { IncomingMessage } from 'node:http';
 import type { Readable } from 'node:stream';
 import type { ConnectionOptions } from 'node:tls';
 import { urlToHttpOptions } from 'node:url';
-import { sendRequest } from '../http/send-request';
-import { throughGuard } from '../http/through-guard';
-import type { AddressGuard } from '../network/address-guard';
-import { readLimited } from '../network/read-limited';
-import { expectedServer } from '../tls/server-name';
+import type { AddressGuard } from '@tribune/platform';
+import { expectedServer, sendRequest, throughGuard } from '@tribune/platform/http';
+import { readLimited } from '@tribune/platform/read-limited';
 import { textsIn, xmlOf } from './xml';
 
 export type Environment = Readonly<Record<string, string | undefined>>;

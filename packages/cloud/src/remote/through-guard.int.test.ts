@@ -1,11 +1,10 @@
 import { once } from 'node:events';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { joinHostPort } from '../errors/dial-error';
-import { addressGuard, DEFAULT_ADDRESS_RULES, type AddressGuard } from '../network/address-guard';
-import { RemoteJson } from '../network/remote-json';
-import { askRemote, textOf } from '../remote/request';
-import { addressSpellings } from '../testing/address-spellings';
+import { addressGuard, DEFAULT_ADDRESS_RULES, joinHostPort, type AddressGuard } from '@tribune/platform';
+import { RemoteJson } from '@tribune/platform/remote-json';
+import { addressSpellings } from '@tribune/platform/testing';
+import { askRemote, textOf } from './request';
 
 const resolve = async () => ['127.0.0.1'];
 const HOSTS = [...addressSpellings('127.0.0.1'), 'rebound.test'];
