@@ -1,4 +1,4 @@
-import { elementsIn, textsIn, xmlOf, type Xml } from '@tribune/platform/remote';
+import { elementsIn, textsIn, xmlOf, type Xml } from '@tribune/cloud/remote';
 
 /** A role or user of Amazon's IAM, as its answers name it. */
 export interface AwsEntity {

@@ -1,4 +1,4 @@
-import { askAws, isAwsHost } from '@tribune/platform/aws';
+import { askAws, isAwsHost } from '@tribune/cloud/aws';
 import { readLimited, sleep, type AddressGuard, type Clock } from '@tribune/platform';
 
 /** A request to Amazon that somebody else has signed: its answer tells who that is. */
