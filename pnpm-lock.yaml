@@ -109,6 +109,9 @@ importers:
       '@tribune/cli':
         specifier: workspace:*
         version: link:../cli
+      '@tribune/client':
+        specifier: workspace:*
+        version: link:../client
       '@tribune/client-limits':
         specifier: workspace:*
         version: link:../client-limits
@@ -118,6 +121,9 @@ importers:
       '@tribune/consul-rpc':
         specifier: workspace:*
         version: link:../consul-rpc
+      '@tribune/formats':
+        specifier: workspace:*
+        version: link:../formats
       '@tribune/http-api':
         specifier: workspace:*
         version: link:../http-api
@@ -157,6 +163,9 @@ importers:
 
   packages/acl:
     dependencies:
+      '@tribune/formats':
+        specifier: workspace:*
+        version: link:../formats
       '@tribune/http-api':
         specifier: workspace:*
         version: link:../http-api
@@ -184,6 +193,9 @@ importers:
       '@tribune/cloud':
         specifier: workspace:*
         version: link:../cloud
+      '@tribune/formats':
+        specifier: workspace:*
+        version: link:../formats
       '@tribune/http-api':
         specifier: workspace:*
         version: link:../http-api
@@ -290,6 +302,9 @@ importers:
       '@tribune/federation':
         specifier: workspace:*
         version: link:../federation
+      '@tribune/formats':
+        specifier: workspace:*
+        version: link:../formats
       '@tribune/http-api':
         specifier: workspace:*
         version: link:../http-api
@@ -384,6 +399,9 @@ importers:
       '@tribune/consul-data':
         specifier: workspace:*
         version: link:../consul-data
+      '@tribune/formats':
+        specifier: workspace:*
+        version: link:../formats
       '@tribune/http-api':
         specifier: workspace:*
         version: link:../http-api
@@ -499,6 +517,9 @@ importers:
       '@smithy/signature-v4':
         specifier: 5.9.0
         version: 5.9.0
+      '@tribune/formats':
+        specifier: workspace:*
+        version: link:../formats
       '@tribune/platform':
         specifier: workspace:*
         version: link:../platform
@@ -523,6 +544,9 @@ importers:
       '@tribune/dns-gateway':
         specifier: workspace:*
         version: link:../dns-gateway
+      '@tribune/formats':
+        specifier: workspace:*
+        version: link:../formats
       '@tribune/gossip':
         specifier: workspace:*
         version: link:../gossip
@@ -586,6 +610,9 @@ importers:
       '@tribune/config-entry':
         specifier: workspace:*
         version: link:../config-entry
+      '@tribune/formats':
+        specifier: workspace:*
+        version: link:../formats
       '@tribune/http-api':
         specifier: workspace:*
         version: link:../http-api
@@ -619,6 +646,9 @@ importers:
       '@tribune/consul-data':
         specifier: workspace:*
         version: link:../consul-data
+      '@tribune/formats':
+        specifier: workspace:*
+        version: link:../formats
       '@tribune/http-api':
         specifier: workspace:*
         version: link:../http-api
@@ -687,6 +717,9 @@ importers:
       '@tribune/config-entry':
         specifier: workspace:*
         version: link:../config-entry
+      '@tribune/formats':
+        specifier: workspace:*
+        version: link:../formats
       '@tribune/http-api':
         specifier: workspace:*
         version: link:../http-api
@@ -719,8 +752,20 @@ importers:
         specifier: workspace:*
         version: link:../testkit
 
+  packages/formats:
+    dependencies:
+      '@tribune/platform':
+        specifier: workspace:*
+        version: link:../platform
+      asn1js:
+        specifier: 4.1.0
+        version: 4.1.0
+
   packages/gossip:
     dependencies:
+      '@tribune/formats':
+        specifier: workspace:*
+        version: link:../formats
       '@tribune/http-api':
         specifier: workspace:*
         version: link:../http-api
@@ -765,6 +810,9 @@ importers:
         specifier: workspace:*
         version: link:../tenancy
     devDependencies:
+      '@tribune/formats':
+        specifier: workspace:*
+        version: link:../formats
       '@tribune/testkit':
         specifier: workspace:*
         version: link:../testkit
@@ -838,6 +886,9 @@ importers:
       '@tribune/federation':
         specifier: workspace:*
         version: link:../federation
+      '@tribune/formats':
+        specifier: workspace:*
+        version: link:../formats
       '@tribune/gossip':
         specifier: workspace:*
         version: link:../gossip
@@ -1066,9 +1117,6 @@ importers:
 
   packages/platform:
     dependencies:
-      asn1js:
-        specifier: 4.1.0
-        version: 4.1.0
       ipaddr.js:
         specifier: 2.5.0
         version: 2.5.0
@@ -1109,6 +1157,10 @@ importers:
       protobufjs:
         specifier: 8.8.1
         version: 8.8.1
+    devDependencies:
+      '@tribune/formats':
+        specifier: workspace:*
+        version: link:../formats
 
   packages/raft-core:
     dependencies:
@@ -1127,6 +1179,9 @@ importers:
       '@tribune/config-entry':
         specifier: workspace:*
         version: link:../config-entry
+      '@tribune/formats':
+        specifier: workspace:*
+        version: link:../formats
       '@tribune/http-api':
         specifier: workspace:*
         version: link:../http-api
@@ -1210,6 +1265,9 @@ importers:
       '@tribune/client':
         specifier: workspace:*
         version: link:../client
+      '@tribune/formats':
+        specifier: workspace:*
+        version: link:../formats
       '@tribune/gossip':
         specifier: workspace:*
         version: link:../gossip
@@ -1252,6 +1310,9 @@ importers:
 
   packages/state-store:
     dependencies:
+      '@tribune/formats':
+        specifier: workspace:*
+        version: link:../formats
       '@tribune/http-api':
         specifier: workspace:*
         version: link:../http-api
@@ -1285,6 +1346,9 @@ importers:
 
   packages/testkit:
     dependencies:
+      '@tribune/formats':
+        specifier: workspace:*
+        version: link:../formats
       '@tribune/http-api':
         specifier: workspace:*
         version: link:../http-api
@@ -1416,6 +1480,9 @@ importers:
       '@grpc/grpc-js-xds':
         specifier: 1.14.1
         version: 1.14.1(@grpc/grpc-js@1.14.7)
+      '@tribune/formats':
+        specifier: workspace:*
+        version: link:../formats
       '@tribune/testkit':
         specifier: workspace:*
         version: link:../testkit

@@ -12,10 +12,11 @@ export default defineConfig({
   base: './',
   oxc: { jsx: { runtime: 'automatic', importSource: 'preact' } },
   worker: { format: 'es' },
-  // The editor of policies has the server's own parser, which uses a few functions of a package for Node.
+  // The editor of policies has the server's own parser, whose imports are taken from their sources.
   resolve: {
     alias: {
-      '@tribune/platform': fileURLToPath(new URL('src/pages/access/rules/platform.ts', import.meta.url)),
+      '@tribune/formats/hcl': fileURLToPath(new URL('../formats/src/hcl/index.ts', import.meta.url)),
+      '@tribune/platform/coded-error': fileURLToPath(new URL('../platform/src/errors/coded-error.ts', import.meta.url)),
       '@tribune/http-api/text': fileURLToPath(new URL('../http-api/src/text/quote-go.ts', import.meta.url)),
     },
   },

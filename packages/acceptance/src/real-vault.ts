@@ -1,7 +1,7 @@
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { newPrivateKey, selfSign } from '@tribune/platform/x509';
+import { newPrivateKey, selfSign } from '@tribune/formats/x509';
 import { eventually, freePort } from '@tribune/testkit';
 import { condaProgram, RunningClient } from './client-program';
 

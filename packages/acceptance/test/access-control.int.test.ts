@@ -1,7 +1,7 @@
 import { get } from 'node:http';
 import { generateKeyPairSync, X509Certificate } from 'node:crypto';
 import { Metadata } from '@grpc/grpc-js';
-import { newPrivateKey, requestFor } from '@tribune/platform/x509';
+import { newPrivateKey, requestFor } from '@tribune/formats/x509';
 import { AgentProcess, eventually, OPERATOR_BY_DEFAULT, ProcessCluster, TOKENS } from '@tribune/testkit';
 import { signedToken } from '../src/signed-token';
 import { call, plainClient } from '../src/plain-grpc';

@@ -2,7 +2,7 @@
 import { copyFileSync, cpSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import * as x509 from '@tribune/platform/x509';
+import * as x509 from '@tribune/formats/x509';
 import {
   AgentProcess,
   AS_OPERATOR,

@@ -2,7 +2,7 @@ import { once } from 'node:events';
 import { copyFileSync, readFileSync } from 'node:fs';
 import { connect as connectHttp2, createSecureServer } from 'node:http2';
 import { connect } from 'node:tls';
-import { TestAuthority } from '@tribune/platform/testing';
+import { TestAuthority } from '@tribune/formats/testing';
 import { AgentProcess, eventually, freePort } from '@tribune/testkit';
 
 describe('an agent on a host with a certificate authority of its company', () => {

@@ -1,6 +1,6 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { TestAuthority } from '@tribune/platform/testing';
+import { TestAuthority } from '@tribune/formats/testing';
 import { AgentProcess, eventually } from '@tribune/testkit';
 
 const [FIRST, SECOND] = ['11111111-2222-3333-4444-555555555555', '66666666-2222-3333-4444-555555555555'];

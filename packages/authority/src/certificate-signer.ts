@@ -1,6 +1,6 @@
+import type { CertificateContent } from '@tribune/formats/x509';
 import { formatTime, quoteGo } from '@tribune/http-api';
 import { messageOf, TransportSecurity, type Clock, type Logger, type Random, type Security } from '@tribune/platform';
-import type { CertificateContent } from '@tribune/platform/x509';
 import {
   agentIdentity,
   authoritySettings,
@@ -182,7 +182,7 @@ export class CertificateSigner {
     name: StoredName = NO_NAME,
   ): Promise<string> {
     const key = keyIn(publicKey);
-    const { issue } = require('@tribune/platform/x509') as typeof import('@tribune/platform/x509');
+    const { issue } = require('@tribune/formats/x509') as typeof import('@tribune/formats/x509');
     const limited = { ...content, notAfter: new Date(Math.min(content.notAfter.getTime(), untilMs)) };
     return this.limits.run(this.settings.rates, () => issue(limited, key, authority), qualify(tenantOf(name), ''));
   }

@@ -97,7 +97,7 @@ export class ConfigurationChanges {
     const { datacenter, signsAgents } = this.options;
     const hasPeers = this.collaborators.view.tables.entries.ofKind(PEERING).length > 0;
     if (!signsAgents && !hasPeers) return;
-    const { barredName } = require('@tribune/platform/x509') as typeof import('@tribune/platform/x509');
+    const { barredName } = require('@tribune/formats/x509') as typeof import('@tribune/formats/x509');
     const dnsNames = [
       ...LOOPBACK_NAMES.dnsNames,
       ...(hasPeers ? [`server.${datacenter}.peering.${clusterId}.consul`] : []),

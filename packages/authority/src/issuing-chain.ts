@@ -1,6 +1,6 @@
 import { X509Certificate } from 'node:crypto';
+import type { JudgedChain } from '@tribune/formats/x509';
 import { certificatesIn, leadsTo } from '@tribune/platform';
-import type { JudgedChain } from '@tribune/platform/x509';
 import { CERTIFICATE_ROOT, trustDomainOf, type CertificateRoot, type SigningAuthority } from '@tribune/model';
 import type { EntryRow, View } from '@tribune/state-store';
 import { isRoot, rootId } from './root-id';
@@ -59,7 +59,7 @@ function chainOf(authority: SigningAuthority, rows: readonly EntryRow[]): Issuin
 
 /** Judges a CA's chain together with its root. */
 export function judgedBy(root: CertificateRoot, certificate: string): JudgedChain {
-  const { judgeChain } = require('@tribune/platform/x509') as typeof import('@tribune/platform/x509');
+  const { judgeChain } = require('@tribune/formats/x509') as typeof import('@tribune/formats/x509');
   return judgeChain(certificate, root.certificate, trustDomainOf(root));
 }
 

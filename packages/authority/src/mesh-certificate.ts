@@ -1,5 +1,5 @@
+import type { CertificateContent } from '@tribune/formats/x509';
 import type { Clock, Random } from '@tribune/platform';
-import type { CertificateContent } from '@tribune/platform/x509';
 
 /** Certificates begin in the past, because clocks differ. */
 export const CLOCK_SKEW_MS = 60_000;

@@ -1,4 +1,4 @@
-import { newPrivateKey, requestFor } from '@tribune/platform/x509';
+import { newPrivateKey, requestFor } from '@tribune/formats/x509';
 import { qualify, tenant } from '@tribune/tenancy';
 import { requestedIdentity } from './requested-identity';
 

@@ -1,6 +1,6 @@
 import { toWrite, type Requirement } from '@tribune/acl';
+import type { RequestedCertificate } from '@tribune/formats/x509';
 import { messageOf } from '@tribune/platform';
-import type { RequestedCertificate } from '@tribune/platform/x509';
 import {
   agentIdentity,
   gatewayIdentity,
@@ -44,7 +44,7 @@ export function requestedIdentity(request: string, place: Place): RequestedIdent
 
 function read(request: string): RequestedCertificate {
   // Few servers get such requests, and the reader is large.
-  const { readRequest } = require('@tribune/platform/x509') as typeof import('@tribune/platform/x509');
+  const { readRequest } = require('@tribune/formats/x509') as typeof import('@tribune/formats/x509');
   try {
     return readRequest(request);
   } catch (error) {

@@ -1,6 +1,4 @@
 import { X509Certificate } from 'node:crypto';
-import { formatTime } from '@tribune/http-api';
-import { certificatesIn, type Clock, type Random } from '@tribune/platform';
 import {
   crossSign,
   judgeChain,
@@ -9,7 +7,9 @@ import {
   requestFor,
   selfSign,
   subjectKeyIdOf,
-} from '@tribune/platform/x509';
+} from '@tribune/formats/x509';
+import { formatTime } from '@tribune/http-api';
+import { certificatesIn, type Clock, type Random } from '@tribune/platform';
 import {
   authoritySettings,
   trustDomainOf,

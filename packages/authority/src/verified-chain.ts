@@ -1,5 +1,5 @@
+import { judgeChain, type JudgedChain } from '@tribune/formats/x509';
 import { formatTime } from '@tribune/http-api';
-import { judgeChain, type JudgedChain } from '@tribune/platform/x509';
 import { trustDomainOf, type CertificateRoot } from '@tribune/model';
 import { CLOCK_SKEW_MS } from './mesh-certificate';
 import type { RemoteRoot, SigningOrder } from './remote-authority';

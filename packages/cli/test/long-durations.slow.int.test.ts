@@ -6,7 +6,7 @@ import { connect } from 'node:http2';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { agentFields, leavesOf } from '@tribune/config';
-import { TestAuthority } from '@tribune/platform/testing';
+import { TestAuthority } from '@tribune/formats/testing';
 import { AgentProcess, Child, eventually, freePort, TRIBUNE } from '@tribune/testkit';
 import { commands, manualOf, type Group } from '../src/commands/tree';
 

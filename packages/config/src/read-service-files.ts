@@ -1,4 +1,4 @@
-import type { PlainObject } from '@tribune/platform';
+import type { PlainObject } from '@tribune/formats/hcl';
 import { readDefinitions, serviceBody } from './build/definitions';
 import { isObject } from './schema/kinds';
 import { findFiles } from './load/find-files';

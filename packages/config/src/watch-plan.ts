@@ -1,5 +1,5 @@
+import type { PlainObject, PlainValue } from '@tribune/formats/hcl';
 import { parseGoDuration, type ApiPath } from '@tribune/http-api';
-import type { PlainObject, PlainValue } from '@tribune/platform';
 import { shellCommand } from '@tribune/platform/system';
 
 /** One entry of `watches`: a query, and a handler for its changes. */

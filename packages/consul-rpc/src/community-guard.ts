@@ -1,6 +1,6 @@
 import { AccessError, tenantOfEntry, tokenWithSecret } from '@tribune/acl';
 import { communityEntry, hasMarkedName, namesOtherTenant } from '@tribune/consul-data/forms';
-import type { PackedMap, PackedValue } from '@tribune/platform/msgpack';
+import type { PackedMap, PackedValue } from '@tribune/formats/msgpack';
 import { hasTenants, type View } from '@tribune/state-store';
 import { isDefaultTenant } from '@tribune/tenancy';
 

@@ -1,7 +1,7 @@
 import type { Socket } from 'node:net';
 import type { Duplex } from 'node:stream';
+import type { PackedValue } from '@tribune/formats/msgpack';
 import { messageOf, type Logger } from '@tribune/platform';
-import type { PackedValue } from '@tribune/platform/msgpack';
 import { isOfConsul } from '@tribune/model';
 import { GrpcServer, RefusalLog, type EnrolmentApi, type TakeConsul } from '@tribune/protocol';
 import type { ConsulAgent } from './consul-agent';

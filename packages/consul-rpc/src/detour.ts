@@ -1,5 +1,5 @@
 import type { Socket } from 'node:net';
-import type { PackedValue } from '@tribune/platform/msgpack';
+import type { PackedValue } from '@tribune/formats/msgpack';
 
 /** The first byte of a connection. That of an enrolment, which follows TLS without a certificate, belongs to the first call. */
 export const PROTOCOL = { calls: 0x00, streams: 0x04, snapshot: 0x05, grpc: 0x08, enrolment: 0x82 } as const;

@@ -1,6 +1,6 @@
 import type { Duplex } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
-import { MsgpackWriter } from '@tribune/platform/msgpack';
+import { MsgpackWriter } from '@tribune/formats/msgpack';
 import { messageOf } from '@tribune/platform';
 import type { ConsulAgent } from './consul-agent';
 import type { ServerApi } from './http/server-api';

@@ -10,7 +10,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream';
 import { text } from 'node:stream/consumers';
-import * as x509 from '@tribune/platform/x509';
+import * as x509 from '@tribune/formats/x509';
 import { freePort, onLinux, tlsFilesOf } from '@tribune/testkit';
 
 interface Handover {

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'nod
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { connect, type ConnectionOptions } from 'node:tls';
-import * as x509 from '@tribune/platform/x509';
+import * as x509 from '@tribune/formats/x509';
 import {
   agentAuthority,
   AgentProcess,

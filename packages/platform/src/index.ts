@@ -86,8 +86,6 @@ export { runService, type OnShutdown } from './lifecycle/service-main';
 export { Changes, holdsWithin, until, type Follow } from './lifecycle/changes';
 export { Followed, type Current } from './lifecycle/followed';
 export { firstNotReady, inSequence, type Readiness, type Startable } from './lifecycle/startable';
-export { FlagReader, listOf } from './environment/flag-reader';
-export { accessOptions, accessSpecs, type AccessOptions } from './environment/access-options';
 export { isCipherSuite } from './tls/cipher-suites';
 export { hasEcdhCurve, isEcdhCurve } from './tls/ecdh-curves';
 export { systemAuthorityWarnings } from './tls/system-authorities';
@@ -97,10 +95,9 @@ export { chainOf } from './tls/peer-chain';
 export { distrustOf } from './tls/own-chain';
 export { readOwnChain } from './tls/tls-files';
 export { HandshakeQueue } from './tls/handshake-queue';
-export { tlsDefaults, usesTls, type TlsSettings, type TlsVersion } from './tls/tls-settings';
-export { reloadedAtHangup, serviceSecurity, tlsSettingsOf, tlsSpecs } from './tls/service-security';
-export { certificatesIn, leadsTo } from './x509/chain';
-export { newPrivateKey, publicKeyOf } from './x509/private-key';
+export { TLS_VERSIONS, tlsDefaults, usesTls, type TlsSettings, type TlsVersion } from './tls/tls-settings';
+export { certificatesIn, isIssuer, leadsTo } from './tls/chain';
+export { keyKindOf, newAuthorityKey, newPrivateKey, publicKeyOf, type KeyKind } from './tls/private-key';
 export {
   serverAuthoritiesOf,
   TransportSecurity,
@@ -108,10 +105,6 @@ export {
   type Security,
 } from './tls/transport-security';
 export { BUILD, CONSUL_VERSION, TRIBUNE_VERSION } from './version/version';
-export { HclError, placeOf, type Place } from './hcl/hcl-error';
-export { hclItems, jsonItems, type HclItem, type HclNode } from './hcl/syntax';
-export { parseHcl } from './hcl/parse-hcl';
-export { plainTree, type PlainObject, type PlainValue } from './hcl/plain-tree';
 export {
   LOG_LEVELS,
   silentLogger,
@@ -165,6 +158,5 @@ export { increaseOf, keyOf, type Series } from './telemetry/series';
 export { Telemetry, TELEMETRY_DEFAULTS, type TelemetryOptions } from './telemetry/telemetry';
 export { eventLoopLag } from './metrics/event-loop-lag';
 export { AdminServer } from './admin/admin-server';
-export { OptionsError, readOptions, type OptionSpec } from './environment/options';
 export { isSameSecret } from './tls/same-secret';
 export { asSize, declareSize, Size, SIZE_CHOOSER, type SizeChooser, type SizeDeclaration } from './limits/size';

@@ -1,5 +1,5 @@
+import type { Issuer } from '@tribune/formats/x509';
 import { newPrivateKey } from '@tribune/platform';
-import type { Issuer } from '@tribune/platform/x509';
 import {
   CERTIFICATE_ROOT,
   SIGNING_AUTHORITY,
@@ -42,7 +42,7 @@ export class LocalAuthority implements AuthorityApi {
 
   /** Makes a new root the active one. */
   async rotate(): Promise<void> {
-    const { selfSign } = require('@tribune/platform/x509') as typeof import('@tribune/platform/x509');
+    const { selfSign } = require('@tribune/formats/x509') as typeof import('@tribune/formats/x509');
     const previous = this.root;
     this.root = `root-${Number(previous.slice(5)) + 1}`;
     const privateKey = newPrivateKey();
@@ -61,7 +61,7 @@ export class LocalAuthority implements AuthorityApi {
   async signIntermediate({ datacenter, publicKey }: IntermediateRequest): Promise<IssuedIntermediate> {
     const row = this.state.view.tables.entries.get(SIGNING_AUTHORITY.kind, SIGNING_AUTHORITY.name)!;
     const authority = JSON.parse(row.value) as SigningAuthority;
-    const { issue } = require('@tribune/platform/x509') as typeof import('@tribune/platform/x509');
+    const { issue } = require('@tribune/formats/x509') as typeof import('@tribune/formats/x509');
     const content = { ...this.validFor(86_400_000 * 365), commonName: datacenter, isAuthority: true };
     return { clusterId: authority.clusterId, certificate: await issue(content, publicKey, authority) };
   }
@@ -78,7 +78,7 @@ export class LocalAuthority implements AuthorityApi {
   async signLeaf(request: LeafRequest, token: string): Promise<IssuedLeaf> {
     this.requests.push({ ...request, token });
     if (this.refusal) throw this.refusal;
-    const { issue } = require('@tribune/platform/x509') as typeof import('@tribune/platform/x509');
+    const { issue } = require('@tribune/formats/x509') as typeof import('@tribune/formats/x509');
     const uris = [serviceIdentity(`${CLUSTER_ID}.consul`, 'dc1', request.service)];
     const content = { ...this.validFor(72 * 3_600_000), uris };
     this.issuing++;

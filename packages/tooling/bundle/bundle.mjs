@@ -46,10 +46,10 @@ const SHARED = [
   'config',
   'config-entry',
   'consul-data',
+  'formats/x509',
   'launcher',
   'model',
   'platform',
-  'platform/x509',
   'protocol',
   'state-store',
 ];

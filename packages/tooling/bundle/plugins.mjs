@@ -139,7 +139,7 @@ function codeOf(exported) {
 export const sharedPackages = (exported) => ({
   name: 'shared-packages',
   setup(context) {
-    context.onResolve({ filter: /^@tribune\/([^/]+|platform\/x509)$/ }, ({ path }) => {
+    context.onResolve({ filter: /^@tribune\/([^/]+|formats\/x509)$/ }, ({ path }) => {
       if (path === '@tribune/http-api' || path === '@tribune/tenancy') return undefined;
       if (exported.includes(path)) return { path, namespace: 'shared' };
       return { errors: [{ text: `The command imports ${path}: add it to SHARED in bundle.mjs` }] };

@@ -15,7 +15,7 @@ const MEMBER = {
 };
 
 function hcl() {
-  const { parseHcl } = from('platform/hcl/parse-hcl');
+  const { parseHcl } = from('formats/hcl/parse-hcl');
   const { parseRules } = from('acl/rules/parse-rules');
   return {
     parse: (input) => [parseHcl, parseRules].map((parse) => parse(String(input))),
@@ -43,7 +43,7 @@ function filter() {
 }
 
 function template() {
-  const { parseInterpolation } = from('platform/text/interpolation');
+  const { parseInterpolation } = from('formats/interpolation/interpolation');
   const scope = { variables: new Map([['name.full', 'web-1']]), match: (group) => ['web-1', 'web'][group] ?? '' };
   return {
     parse: (input) => parseInterpolation(String(input))(scope),
@@ -70,7 +70,7 @@ function dns() {
 }
 
 function msgpack() {
-  const { MsgpackWriter, unpackAt } = from('platform/message-pack/index');
+  const { MsgpackWriter, unpackAt } = from('formats/message-pack/index');
   return {
     parse: (input) => unpackAt(input, 0),
     seeds: () => [
@@ -115,7 +115,7 @@ function gossip(judge) {
   ];
   const exchange = { join: true, states: [{ name: 'a', state: 'alive', ...MEMBER }], userState: Buffer.from('s') };
   const packed = from('gossip/transport/codec/lzw').compressLzw(codec.encode(messages, false));
-  const { MsgpackWriter } = from('platform/message-pack/index');
+  const { MsgpackWriter } = from('formats/message-pack/index');
   const seeds = [
     [0, codec.encode(messages, false)],
     [0, new MsgpackWriter().byte(9).map(2).raw('Algo').integer(0).raw('Buf').raw(packed).finish()],
@@ -133,7 +133,7 @@ function gossip(judge) {
 
 /** An input is the DER of a certificate request. */
 function x509() {
-  const { newPrivateKey, readRequest, requestFor } = from('platform/x509/index');
+  const { newPrivateKey, readRequest, requestFor } = from('formats/x509/index');
   const names = {
     uris: ['spiffe://a.consul/ns/default/dc/dc1/svc/web'],
     dnsNames: ['a.example'],
@@ -168,7 +168,7 @@ function consulSnapshot() {
 /** An input is an entry of Consul's Raft log, as `raft.db` has it after the byte 0, or as `wal` does after any other. */
 function consulLog() {
   const { entryFromBolt, entryFromWal, peersIn, RequestReader } = from('consul-data/folder/log-entry');
-  const { MsgpackWriter } = from('platform/message-pack/index');
+  const { MsgpackWriter } = from('formats/message-pack/index');
   const peers = new MsgpackWriter()
     .map(1)
     .raw('Servers')
@@ -191,17 +191,17 @@ function consulLog() {
 }
 
 exports.TARGETS = {
-  hcl: { load: hcl, covers: ['platform/dist/hcl', 'acl/dist/rules'] },
+  hcl: { load: hcl, covers: ['formats/dist/hcl', 'acl/dist/rules'] },
   filter: { load: filter, covers: ['catalog-api/dist/core/queries/filter'] },
-  template: { load: template, covers: ['platform/dist/text'] },
+  template: { load: template, covers: ['formats/dist/interpolation'] },
   dns: { load: dns, covers: ['dns-gateway/dist/wire'] },
-  msgpack: { load: msgpack, covers: ['platform/dist/message-pack'] },
+  msgpack: { load: msgpack, covers: ['formats/dist/message-pack'] },
   gossip: { load: gossip, covers: ['gossip/dist/transport/codec', 'gossip/dist/serf'] },
-  x509: { load: x509, covers: ['platform/dist/x509'] },
+  x509: { load: x509, covers: ['formats/dist/x509'] },
   'consul-snapshot': {
     load: consulSnapshot,
     isAsync: true,
-    covers: ['consul-data/dist', 'platform/dist/message-pack'],
+    covers: ['consul-data/dist', 'formats/dist/message-pack'],
   },
-  'consul-log': { load: consulLog, covers: ['consul-data/dist/folder', 'platform/dist/message-pack'] },
+  'consul-log': { load: consulLog, covers: ['consul-data/dist/folder', 'formats/dist/message-pack'] },
 };

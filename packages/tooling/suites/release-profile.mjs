@@ -9,12 +9,12 @@ import { SUITES } from './suites.mjs';
 
 const CONSENSUS = ['raft-core'];
 const STORED_DATA = ['state-store', 'journal', 'model', 'raft-core/src/storage'];
-const AGENT = ['launcher', 'config', 'platform', 'cloud', 'protocol', '../proto', '../pnpm-lock.yaml'];
+const AGENT = ['launcher', 'config', 'platform', 'formats', 'cloud', 'protocol', '../proto', '../pnpm-lock.yaml'];
 const DISCOVERY = ['gossip', 'health-runner', 'dns-gateway', 'replica'];
 const REQUESTS = ['catalog-api', 'http-api', 'pipeline', 'acl', 'tenancy', 'client-limits'];
 const DATACENTERS = ['federation', 'authority'];
 const MESH = ['mesh', 'xds', 'config-entry'];
-const CONSUL = ['consul-rpc', 'consul-data'];
+const CONSUL = ['consul-rpc', 'consul-data', 'formats'];
 
 const vault = requirement('vault or micromamba', () => ['vault', 'micromamba'].some(isInstalled));
 

@@ -1,7 +1,7 @@
 import { randomUUID, X509Certificate } from 'node:crypto';
 import { join } from 'node:path';
+import { subjectKeyIdOf } from '@tribune/formats/x509';
 import { certificatesIn } from '@tribune/platform';
-import { subjectKeyIdOf } from '@tribune/platform/x509';
 import { opensslProblem } from '@tribune/simulator/real-agents';
 import { AgentProcess, eventually, ProcessCluster, TOKENS, TRIBUNE, UNVARIED } from '@tribune/testkit';
 import { describeClient, run } from '../../src/client-program';

@@ -1,4 +1,4 @@
-import type { HclItem, HclNode } from '@tribune/platform';
+import type { HclItem, HclNode } from '@tribune/formats/hcl';
 import { draftsOf, keyOf } from './drafts';
 import type { Scope, Selector } from './rule';
 import { unreadableAt } from './rules-error';

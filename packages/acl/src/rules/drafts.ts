@@ -1,4 +1,4 @@
-import type { HclItem, HclNode } from '@tribune/platform';
+import type { HclItem, HclNode } from '@tribune/formats/hcl';
 import { groupBy } from './group-by';
 import { unreadableAt } from './rules-error';
 import { STANZAS, type Draft, type Stanza, type Word } from './stanzas';

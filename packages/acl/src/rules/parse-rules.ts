@@ -1,4 +1,4 @@
-import { hclItems, HclError, jsonItems, placeOf, type HclItem } from '@tribune/platform';
+import { HclError, hclItems, jsonItems, placeOf, type HclItem } from '@tribune/formats/hcl';
 import type { Tenant } from '@tribune/tenancy';
 import { needsTenants, scopedDrafts } from './blocks';
 import { draftsOf } from './drafts';

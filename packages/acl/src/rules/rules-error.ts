@@ -1,4 +1,5 @@
-import { CodedError, placeOf, type Place } from '@tribune/platform';
+import { placeOf, type Place } from '@tribune/formats/hcl';
+import { CodedError } from '@tribune/platform/coded-error';
 
 /** Rules that cannot be used, with the place if it is known. The text begins with Consul's sentence. */
 export class RulesError extends CodedError<{ code: 'RULES_INVALID' } & Partial<Place>> {

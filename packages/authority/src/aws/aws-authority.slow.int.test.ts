@@ -2,8 +2,8 @@ import { X509Certificate } from 'node:crypto';
 import { createServer, type Server } from 'node:http';
 import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
+import { issue, newPrivateKey, readRequest, selfSign } from '@tribune/formats/x509';
 import { readLimited, systemClock, systemRandom } from '@tribune/platform';
-import { issue, newPrivateKey, readRequest, selfSign } from '@tribune/platform/x509';
 import { createAuthority } from '../root';
 import { tryAuthority } from '../trial';
 

@@ -1,5 +1,5 @@
+import { issue, type CertificateContent } from '@tribune/formats/x509';
 import { trustedCertificates, type ClusterCa } from '@tribune/model';
-import { issue, type CertificateContent } from '@tribune/platform/x509';
 import { LOOPBACK_NAMES, newSerialNumber } from '../mesh-certificate';
 import { keyIn } from '../public-key';
 import { BACKDATED_MS, type CaPorts } from './cluster-ca';

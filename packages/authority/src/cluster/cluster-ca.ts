@@ -1,7 +1,7 @@
 import { createHash, X509Certificate } from 'node:crypto';
+import { newPrivateKey, selfSign } from '@tribune/formats/x509';
 import type { ClusterCa } from '@tribune/model';
 import type { Clock, Random } from '@tribune/platform';
-import { newPrivateKey, selfSign } from '@tribune/platform/x509';
 import { newSerialNumber } from '../mesh-certificate';
 
 export interface CaPorts {

@@ -1,6 +1,6 @@
 import { X509Certificate } from 'node:crypto';
+import { crossSign } from '@tribune/formats/x509';
 import type { ClusterCa } from '@tribune/model';
-import { crossSign } from '@tribune/platform/x509';
 import { newSerialNumber } from '../mesh-certificate';
 import { CERTIFICATE_LIFETIME_MS, crossSignaturesOf } from './agent-certificate';
 import { newClusterCa, nextVersion, type CaPorts } from './cluster-ca';

@@ -2,7 +2,7 @@ import { randomUUID } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isSea } from 'node:sea';
-import { issue, newPrivateKey, selfSign } from '@tribune/platform/x509';
+import { issue, newPrivateKey, selfSign } from '@tribune/formats/x509';
 import { validFor } from '../commands/tls/pem-files';
 import { HttpClient } from '../http/http-client';
 import { readSettings } from '../http/settings';

@@ -1,5 +1,5 @@
+import { flagWordsOf } from '@tribune/formats/go-flags';
 import { messageOf } from '@tribune/platform/coded-error';
-import { flagWordsOf } from '@tribune/platform/go-flags';
 import { FlagError, type Flag, type FlagTable, type FlagValues } from './flag';
 
 export interface ParsedFlags<F> {

@@ -1,9 +1,9 @@
+import { exactText } from '@tribune/formats/file-text';
 import { fileErrorText } from '@tribune/platform/file-error';
 import { expectedServer } from '@tribune/platform/http';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ConnectionOptions } from 'node:tls';
-import { exactText } from '@tribune/platform/file-text';
 import { parseBool } from '../flags/flag';
 import { type AgentAddress, parseAddress } from './address';
 

@@ -3,9 +3,9 @@ import { sign } from 'node:crypto';
 import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
+import { readTextFile } from '@tribune/formats/file-text';
 import { systemClock } from '@tribune/platform';
 import { messageOf } from '@tribune/platform/coded-error';
-import { readTextFile } from '@tribune/platform/file-text';
 import { askMetadata, jsonOf, TemporarySecrets, type Environment, type Temporary } from '../remote';
 import { accessTokenIn, requestToken } from './access-token';
 

@@ -5,7 +5,7 @@ import { isIPv6 } from 'node:net';
 import { homedir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { promisify } from 'node:util';
-import { commentedText, readTextFile } from '@tribune/platform/file-text';
+import { commentedText, readTextFile } from '@tribune/formats/file-text';
 import { parseDocument } from 'yaml';
 import { bearer } from '../api';
 import { jsonOf, TemporarySecrets, type Environment, type RemoteRequest } from '../remote';

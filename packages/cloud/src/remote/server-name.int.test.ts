@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { readFileSync } from 'node:fs';
 import { createServer } from 'node:https';
-import { TestAuthority } from '@tribune/platform/testing';
+import { TestAuthority } from '@tribune/formats/testing';
 import { askRemote, textOf } from './request';
 
 test('the name of a remote server can be an IP address, which its certificate must have', async () => {

@@ -1,5 +1,6 @@
+import type { PlainObject, PlainValue } from '@tribune/formats/hcl';
 import { parseGoDuration } from '@tribune/http-api';
-import type { PlainObject, PlainValue, RotatingFileOptions } from '@tribune/platform';
+import type { RotatingFileOptions } from '@tribune/platform';
 import type { DecodedAgent } from '../schema/agent-fields';
 import { isObject } from '../schema/kinds';
 import type { Report } from './addresses';

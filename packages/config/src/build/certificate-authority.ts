@@ -1,4 +1,4 @@
-import type { PlainObject } from '@tribune/platform';
+import type { PlainObject } from '@tribune/formats/hcl';
 import { AUTHORITY_PROVIDERS, authorityKeyProblem, authorityProblem, type AuthorityProvider } from '@tribune/model';
 import type { AgentConfig } from '../agent-config';
 import type { DecodedAgent } from '../schema/agent-fields';

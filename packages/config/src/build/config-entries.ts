@@ -1,5 +1,5 @@
 import type * as ConfigEntryModule from '@tribune/config-entry';
-import type { PlainObject } from '@tribune/platform';
+import type { PlainObject } from '@tribune/formats/hcl';
 import type { AgentConfig } from '../agent-config';
 import type { Report } from './addresses';
 

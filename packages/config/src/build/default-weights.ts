@@ -1,4 +1,4 @@
-import type { PlainObject } from '@tribune/platform';
+import type { PlainObject } from '@tribune/formats/hcl';
 
 const WEIGHTS = ['passing', 'warning'];
 const SIDECAR_PATH = /^(connect|sidecar_?service)$/i;

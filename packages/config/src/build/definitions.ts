@@ -1,3 +1,4 @@
+import type { PlainObject } from '@tribune/formats/hcl';
 import {
   checkDefinitionFromJson,
   checkDefinitionIn,
@@ -10,7 +11,6 @@ import {
   type DefinitionProblem,
   type ServiceDefinition,
 } from '@tribune/model';
-import type { PlainObject } from '@tribune/platform';
 import { DEFAULT_TENANT, type Local, type Tenant } from '@tribune/tenancy';
 import type { DecodedAgent } from '../schema/agent-fields';
 import { ENTERPRISE } from '../schema/unsupported-fields';

@@ -1,6 +1,7 @@
 import { isIP } from 'node:net';
 import type { IntroTokenSettings } from '@tribune/catalog-api';
-import type { PlainValue, TlsSettings } from '@tribune/platform';
+import type { PlainValue } from '@tribune/formats/hcl';
+import type { TlsSettings } from '@tribune/platform';
 import type { AgentConfig } from '../agent-config';
 import { isObject } from '../schema/kinds';
 import type { DecodedAgent } from '../schema/agent-fields';

@@ -1,4 +1,4 @@
-import type { PlainValue } from '@tribune/platform';
+import type { PlainValue } from '@tribune/formats/hcl';
 import { FEATURE_GATES, type GateChoices } from '@tribune/model';
 import type { DecodedAgent } from '../schema/agent-fields';
 import { isObject } from '../schema/kinds';

@@ -1,5 +1,5 @@
 import type { CatalogApiSettings } from '@tribune/catalog-api';
-import type { PlainObject } from '@tribune/platform';
+import type { PlainObject } from '@tribune/formats/hcl';
 import type { DecodedAgent } from '../schema/agent-fields';
 import type { Report } from './addresses';
 

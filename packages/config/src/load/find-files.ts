@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { extname, join } from 'node:path';
+import { hclText } from '@tribune/formats/file-text';
 import { fileErrorText } from '@tribune/platform';
-import { hclText } from '@tribune/platform/file-text';
 import type { Problem } from '../schema/problem';
 import type { Source, SourceFormat } from './read-source';
 

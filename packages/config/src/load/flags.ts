@@ -1,4 +1,4 @@
-import { flagWordsOf, type KindOfFlag } from '@tribune/platform/go-flags';
+import { flagWordsOf, type KindOfFlag } from '@tribune/formats/go-flags';
 import { agentFields, leavesOf, type GivenAgent, type PathedLeaf } from '../schema/agent-fields';
 import { combine } from '../schema/combine';
 import type { Problem } from '../schema/problem';

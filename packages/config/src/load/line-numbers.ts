@@ -1,4 +1,4 @@
-import { hclItems, HclError, jsonItems, placeOf, type HclItem, type HclNode } from '@tribune/platform';
+import { HclError, hclItems, jsonItems, placeOf, type HclItem, type HclNode } from '@tribune/formats/hcl';
 import type { Problem } from '../schema/problem';
 import { isJson, type Source } from './read-source';
 

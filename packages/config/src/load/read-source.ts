@@ -1,4 +1,5 @@
-import { HclError, jsonItems, messageOf, parseHcl, placeOf, plainTree, type PlainObject } from '@tribune/platform';
+import { HclError, jsonItems, parseHcl, placeOf, plainTree, type PlainObject } from '@tribune/formats/hcl';
+import { messageOf } from '@tribune/platform';
 import { isObject } from '../schema/kinds';
 
 export type SourceFormat = 'hcl' | 'json';

@@ -1,4 +1,4 @@
-import type { PlainObject, PlainValue } from '@tribune/platform';
+import type { PlainObject, PlainValue } from '@tribune/formats/hcl';
 import { nearest } from '@tribune/platform/nearest';
 import { isObject, shown } from './kinds';
 import type { AnyLeaf, Fields, Given } from './field';

@@ -1,4 +1,4 @@
-import type { PlainValue } from '@tribune/platform';
+import type { PlainValue } from '@tribune/formats/hcl';
 
 export type Reading<T> = { readonly value: T } | { readonly problem: string };
 

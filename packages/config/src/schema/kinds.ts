@@ -1,5 +1,5 @@
+import type { PlainObject, PlainValue } from '@tribune/formats/hcl';
 import { formatGoDuration, parseGoDuration } from '@tribune/http-api';
-import type { PlainObject, PlainValue } from '@tribune/platform';
 import type { Leaf, Reading } from './field';
 
 export interface LeafOptions {

@@ -1,4 +1,4 @@
-import type { PlainValue } from '@tribune/platform';
+import type { PlainValue } from '@tribune/formats/hcl';
 import { group, type Leaf, type Reading } from './field';
 import { secret, shown, text, texts, type LeafOptions } from './kinds';
 

@@ -1,5 +1,5 @@
 /** How a later source adds to the keys whose inside another decoder reads. */
-import type { PlainObject, PlainValue } from '@tribune/platform';
+import type { PlainObject, PlainValue } from '@tribune/formats/hcl';
 import type { Leaf } from './field';
 import { isObject, opaque } from './kinds';
 

@@ -1,6 +1,6 @@
+import type { PackedValue } from '@tribune/formats/msgpack';
 import { ArchiveError } from './archive-error';
 import { unpackAt } from './unpack';
-import type { PackedValue } from '@tribune/platform/msgpack';
 
 /** One object of Consul's state. */
 export interface ConsulRecord {

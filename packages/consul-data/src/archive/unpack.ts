@@ -1,4 +1,4 @@
-import { MsgpackError, unpackAt as valueAt, unpackFirst as firstValues } from '@tribune/platform/msgpack';
+import { MsgpackError, unpackAt as valueAt, unpackFirst as firstValues } from '@tribune/formats/msgpack';
 import { ArchiveError } from './archive-error';
 
 /** In a file of Consul, invalid MessagePack means that the file is damaged. */

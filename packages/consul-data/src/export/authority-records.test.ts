@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { unpackFirst } from '@tribune/formats/msgpack';
+import { subjectKeyIdOf } from '@tribune/formats/x509';
 import { CERTIFICATE_ROOT, SIGNING_AUTHORITY } from '@tribune/model';
-import { unpackFirst } from '@tribune/platform/msgpack';
-import { subjectKeyIdOf } from '@tribune/platform/x509';
 import { Tables } from '@tribune/state-store';
 import { anything } from '../forms/form';
 import { authorityRecords } from './authority-records';

@@ -1,4 +1,5 @@
 import { createHash, X509Certificate } from 'node:crypto';
+import { subjectKeyIdOf } from '@tribune/formats/x509';
 import {
   AUTHORITY_CONFIGURATION,
   authoritySettings,
@@ -9,7 +10,6 @@ import {
   type CertificateRoot,
   type SigningAuthority,
 } from '@tribune/model';
-import { subjectKeyIdOf } from '@tribune/platform/x509';
 import type { EntryRow, ReadTables } from '@tribune/state-store';
 import { anything, flag, integers, list, map, structure, text, texts, time } from '../forms/form';
 import { CERTIFICATE_RECORD } from '../state/consul-certificates';

@@ -1,3 +1,4 @@
+import type { PackedValue } from '@tribune/formats/msgpack';
 import { CONFIG_ENTRY_KINDS } from '@tribune/model';
 import type { EntryRow, ReadTables } from '@tribune/state-store';
 import { unpackAt } from '../archive/unpack';
@@ -8,7 +9,6 @@ import { freeEntry } from '../forms/free-edition';
 import { configEntryRequestOf, type ConfigEntryRequest } from '../state/consul-config-entry';
 import { RECORD } from '../state/consul-rows';
 import { recordOf, valueOf, type Exported } from './snapshot-record';
-import type { PackedValue } from '@tribune/platform/msgpack';
 
 /** Consul 1.22 panics when it restores any other kind. That includes sameness groups, which need Consul Enterprise. */
 const RESTORED_KINDS: ReadonlySet<string> = new Set([

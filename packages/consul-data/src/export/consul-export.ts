@@ -1,5 +1,5 @@
+import { MsgpackWriter } from '@tribune/formats/msgpack';
 import { declareSize } from '@tribune/platform';
-import { MsgpackWriter } from '@tribune/platform/msgpack';
 import type { ReadTables } from '@tribune/state-store';
 import { CONSUL_STATE_START } from '../archive/consul-records';
 import { measured, metaWithoutServers, writeConsulArchive, type ArchiveMeta } from '../archive/snapshot-archive';

@@ -1,4 +1,4 @@
-import { MsgpackWriter } from '@tribune/platform/msgpack';
+import { MsgpackWriter } from '@tribune/formats/msgpack';
 import type { EntryRow } from '@tribune/state-store';
 import type { Form } from '../forms/form';
 

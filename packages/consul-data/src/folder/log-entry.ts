@@ -1,5 +1,5 @@
+import type { PackedMap, PackedValue } from '@tribune/formats/msgpack';
 import { unpackFirst } from '../archive/unpack';
-import type { PackedMap, PackedValue } from '@tribune/platform/msgpack';
 import { VarintReader } from '@tribune/platform/varints';
 import { ConsulFolderError } from './consul-folder-error';
 import type { RequestPart } from '../state/request-parts';

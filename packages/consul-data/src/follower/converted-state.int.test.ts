@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
-import { MsgpackWriter } from '@tribune/platform/msgpack';
+import { MsgpackWriter } from '@tribune/formats/msgpack';
 import { StateMachine } from '@tribune/state-store';
 import { convertSnapshot } from './converted-snapshot';
 import { ConvertedState } from './converted-state';

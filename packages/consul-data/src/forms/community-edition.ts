@@ -1,4 +1,4 @@
-import type { PackedMap, PackedValue } from '@tribune/platform/msgpack';
+import type { PackedMap, PackedValue } from '@tribune/formats/msgpack';
 import { ANY_NAMESPACE, DEFAULT_NAME, QUALIFIED_RANGE } from '@tribune/tenancy';
 
 /*

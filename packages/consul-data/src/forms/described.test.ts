@@ -1,5 +1,5 @@
 import { KIND_NAMES } from '@tribune/config-entry';
-import { MsgpackWriter, unpackFirst } from '@tribune/platform/msgpack';
+import { MsgpackWriter, unpackFirst } from '@tribune/formats/msgpack';
 import * as api from '@tribune/http-api';
 import { formOf } from './described';
 import { entryForm } from './entries';

@@ -1,5 +1,5 @@
+import { MsgpackWriter, unpackFirst, type PackedMap, type PackedValue } from '@tribune/formats/msgpack';
 import { formatGoDuration, parseGoDuration } from '@tribune/http-api';
-import { MsgpackWriter, unpackFirst, type PackedMap, type PackedValue } from '@tribune/platform/msgpack';
 import { packTime, unpackTime } from './go-time';
 
 /**

@@ -16,8 +16,8 @@ import {
   type Privileges,
   type Token,
 } from '@tribune/acl';
+import type { PackedMap, PackedValue } from '@tribune/formats/msgpack';
 import type { EntryRow, ReadTables } from '@tribune/state-store';
-import type { PackedMap, PackedValue } from '@tribune/platform/msgpack';
 import { inDefaultTenant, unscoped } from '@tribune/tenancy';
 import { ACL_OBJECTS, ACL_RECORD } from './consul-acl';
 import { indexOf, membersOf, textOf } from './consul-json';

@@ -1,5 +1,5 @@
 import { builtinPolicy, policyOf } from '@tribune/acl';
-import type { PackedMap, PackedValue } from '@tribune/platform/msgpack';
+import type { PackedMap, PackedValue } from '@tribune/formats/msgpack';
 import { ACL_OBJECTS, LEGACY_TOKENS } from './consul-acl';
 
 const TOKEN = 17;

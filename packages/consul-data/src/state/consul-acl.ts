@@ -13,9 +13,9 @@ import {
   type Privileges,
   METHOD_TYPES,
 } from '@tribune/acl';
+import type { PackedMap, PackedValue } from '@tribune/formats/msgpack';
 import { authMethodRecord, bindingRuleRecord, givenPolicy, givenRole, givenToken, type Type } from '@tribune/http-api';
 import type { SettingRow } from '@tribune/state-store';
-import type { PackedMap, PackedValue } from '@tribune/platform/msgpack';
 import { isDefaultTenant, qualify, unscoped } from '@tribune/tenancy';
 import { plainJson } from './consul-config-entry';
 import { bytesOf, indexOf, jsonOf, membersOf, readAs, textOf } from './consul-json';

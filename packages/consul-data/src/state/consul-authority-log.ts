@@ -1,6 +1,6 @@
+import type { PackedMap, PackedValue } from '@tribune/formats/msgpack';
 import { AUTHORITY_CONFIGURATION, CERTIFICATE_ROOT, SIGNING_AUTHORITY, type SigningAuthority } from '@tribune/model';
 import type { EntryRow } from '@tribune/state-store';
-import type { PackedMap, PackedValue } from '@tribune/platform/msgpack';
 import { activeRootIn, configurationOf, providerOf, rootOf, signerAmong, type Provider } from './consul-certificates';
 import { indexOf, membersOf, textOf } from './consul-json';
 import { rejectIf, type ReplayStep } from './replay-step';

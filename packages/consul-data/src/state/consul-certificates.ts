@@ -1,4 +1,5 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
+import type { PackedMap, PackedValue } from '@tribune/formats/msgpack';
 import {
   AUTHORITY_CONFIGURATION,
   AUTHORITY_PROVIDERS,
@@ -9,7 +10,6 @@ import {
   type SigningAuthority,
 } from '@tribune/model';
 import type { EntryRow } from '@tribune/state-store';
-import type { PackedMap, PackedValue } from '@tribune/platform/msgpack';
 import { unscoped } from '@tribune/tenancy';
 import { plainJson } from './consul-config-entry';
 import { indexesOf, textOf, uint64Of } from './consul-json';

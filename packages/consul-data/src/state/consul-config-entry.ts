@@ -1,10 +1,10 @@
 import { entryOf, kindNamed, textOf as entryText, type Entry } from '@tribune/config-entry';
+import type { PackedMap, PackedValue } from '@tribune/formats/msgpack';
 import { MapReading } from '@tribune/http-api';
 import type { EntryRow } from '@tribune/state-store';
 import { ArchiveError } from '../archive/archive-error';
 import { unpackFirst } from '../archive/unpack';
 import { namesOtherTenant } from '../forms/community-edition';
-import type { PackedMap, PackedValue } from '@tribune/platform/msgpack';
 import { DEFAULT_NAME, isDefaultTenant, localName, qualify, type Tenant } from '@tribune/tenancy';
 import { bytesOf, indexOf, membersOf, textOf } from './consul-json';
 import { isOfEnterprise, OTHER_TENANTS, tenantIn } from './consul-tenants';

@@ -1,6 +1,6 @@
 import { entryOf, kindNamed, textOf } from '@tribune/config-entry';
+import type { PackedValue } from '@tribune/formats/msgpack';
 import type { EntryRow } from '@tribune/state-store';
-import type { PackedValue } from '@tribune/platform/msgpack';
 import { configEntryRequestOf } from './consul-config-entry';
 import { fitsOthers } from './consul-entry-rules';
 import { addressEntry, releaseEntry } from './consul-virtual-log';

@@ -1,6 +1,6 @@
+import { MsgpackWriter } from '@tribune/formats/msgpack';
 import { FEATURE_GATE_SETTING, gateChoices } from '@tribune/model';
 import { StateMachine } from '@tribune/state-store';
-import { MsgpackWriter } from '@tribune/platform/msgpack';
 import { unpackFirst } from '../archive/unpack';
 import { featureGatesOf } from './consul-feature-gates';
 import { ConsulReplay } from './consul-log';

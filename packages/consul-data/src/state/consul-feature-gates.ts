@@ -1,6 +1,6 @@
+import type { PackedMap, PackedValue } from '@tribune/formats/msgpack';
 import { FEATURE_GATE_SETTING, type GateChoice } from '@tribune/model';
 import type { Command, ReadTables, SettingRow } from '@tribune/state-store';
-import type { PackedMap, PackedValue } from '@tribune/platform/msgpack';
 import { indexesOf, indexOf, membersOf, textOf } from './consul-json';
 
 /**

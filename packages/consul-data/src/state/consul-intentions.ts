@@ -9,9 +9,9 @@ import {
   type IntentionChange,
 } from '@tribune/config-entry';
 import { StoredEntries } from '@tribune/config-entry/stored-entries';
+import type { PackedMap } from '@tribune/formats/msgpack';
 import type { Command, ReadTables } from '@tribune/state-store';
 import { ArchiveError } from '../archive/archive-error';
-import type { PackedMap } from '@tribune/platform/msgpack';
 import { inDefaultTenant } from '@tribune/tenancy';
 import { plainJson } from './consul-config-entry';
 import { textOf } from './consul-json';

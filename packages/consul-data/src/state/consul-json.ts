@@ -1,6 +1,6 @@
+import type { PackedMap, PackedValue } from '@tribune/formats/msgpack';
 import { JsonReading, NumberLiteral, type ParsedJson, type ParsedObject, type Type } from '@tribune/http-api';
 import { ArchiveError } from '../archive/archive-error';
-import type { PackedMap, PackedValue } from '@tribune/platform/msgpack';
 import { textOrTime } from './consul-time';
 
 /** A value as parsed JSON, for the decoders of requests. Every Buffer in it must be a text or a time. */

@@ -1,10 +1,10 @@
 import { TokenIndex } from '@tribune/acl';
+import { TemplateLimitError } from '@tribune/formats/interpolation';
+import type { PackedMap, PackedValue } from '@tribune/formats/msgpack';
 import { PREPARED_QUERY } from '@tribune/model';
 import type { PreparedQuery } from '@tribune/http-api';
 import type { StateMachine } from '@tribune/state-store';
 import { compileTemplate, conflictOf, isTemplate } from '@tribune/state-store/prepared-queries';
-import { TemplateLimitError } from '@tribune/platform/interpolation';
-import type { PackedMap, PackedValue } from '@tribune/platform/msgpack';
 import { unpackFirst } from '../archive/unpack';
 import { isAclRequest, replayAcl } from './consul-acl-log';
 import { replayAuthority } from './consul-authority-log';

@@ -1,3 +1,4 @@
+import type { PackedMap, PackedValue } from '@tribune/formats/msgpack';
 import {
   AUTOPILOT_SETTING,
   autopilotJson,
@@ -24,7 +25,6 @@ import {
 } from '@tribune/model';
 import type { CoordinateRow, EntryRow, SettingRow } from '@tribune/state-store';
 import { ArchiveError } from '../archive/archive-error';
-import type { PackedMap, PackedValue } from '@tribune/platform/msgpack';
 import {
   inDefaultTenant,
   inPartition,

@@ -1,8 +1,8 @@
+import type { PackedValue } from '@tribune/formats/msgpack';
 import { PEERING } from '@tribune/model';
 import { loadService } from '@tribune/protocol';
 import type { Delta, EntryRow } from '@tribune/state-store';
 import { ArchiveError } from '../archive/archive-error';
-import type { PackedValue } from '@tribune/platform/msgpack';
 import { inPartition, tenant, type StoredName } from '@tribune/tenancy';
 import { OTHER_TENANTS, validName } from './consul-tenants';
 import { rejectIf, type ReplayStep } from './replay-step';

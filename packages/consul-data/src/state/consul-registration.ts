@@ -1,3 +1,4 @@
+import type { PackedValue } from '@tribune/formats/msgpack';
 import { registerRequest, type ParsedObject } from '@tribune/http-api';
 import {
   checkIn,
@@ -19,7 +20,6 @@ import {
   type Registration,
   type Unindexed,
 } from '@tribune/state-store';
-import type { PackedValue } from '@tribune/platform/msgpack';
 import { DEFAULT_TENANT, inPartition, type Local } from '@tribune/tenancy';
 import { membersOf, objectOf, readAs } from './consul-json';
 import { tenantIn } from './consul-tenants';

@@ -1,7 +1,7 @@
+import type { PackedValue } from '@tribune/formats/msgpack';
 import { declareSize } from '@tribune/platform';
 import { encodeChunks, tenantOfRow, type Delta } from '@tribune/state-store';
 import type { ConsulRecord } from '../archive/consul-records';
-import type { PackedValue } from '@tribune/platform/msgpack';
 import { isDefaultTenant, qualify } from '@tribune/tenancy';
 import { CHUNKING_STATE, partsIn, type RequestPart } from './request-parts';
 import { ACL_OBJECTS, bootstrapOf, LEGACY_TOKENS } from './consul-acl';

@@ -1,6 +1,6 @@
+import type { PackedMap, PackedValue } from '@tribune/formats/msgpack';
 import type { ParsedObject } from '@tribune/http-api';
 import { changesNode, type Command, type RegisterCommand, type TxnOperation } from '@tribune/state-store';
-import type { PackedMap, PackedValue } from '@tribune/platform/msgpack';
 import { inDefaultTenant } from '@tribune/tenancy';
 import { ArchiveError } from '../archive/archive-error';
 import { indexOf, jsonOf, membersOf, textOf } from './consul-json';

@@ -1,5 +1,5 @@
+import { MsgpackWriter, unpackFirst } from '@tribune/formats/msgpack';
 import { StateMachine } from '@tribune/state-store';
-import { MsgpackWriter, unpackFirst } from '@tribune/platform/msgpack';
 import { anything } from '../forms/form';
 import { ConsulReplay } from './consul-log';
 import { ConsulRows, RECORD } from './consul-rows';

@@ -1,5 +1,5 @@
+import type { PackedMap, PackedValue } from '@tribune/formats/msgpack';
 import { quoteGo } from '@tribune/http-api';
-import type { PackedMap, PackedValue } from '@tribune/platform/msgpack';
 import { ANY_NAMESPACE, DEFAULT_TENANT, tenant, tenantNameProblem, type Tenant } from '@tribune/tenancy';
 import { ArchiveError } from '../archive/archive-error';
 import { textOf } from './consul-json';

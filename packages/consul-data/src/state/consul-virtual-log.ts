@@ -1,3 +1,4 @@
+import type { PackedMap } from '@tribune/formats/msgpack';
 import {
   CHOSEN_ADDRESSES,
   LINKED_ADDRESSES,
@@ -18,7 +19,6 @@ import {
   type Command,
   type EntryRow,
 } from '@tribune/state-store';
-import type { PackedMap } from '@tribune/platform/msgpack';
 import { inDefaultTenant, lowerCased, type StoredName } from '@tribune/tenancy';
 import { addressAt, chosenAddressesOf } from './consul-objects';
 import type { EntryContent, ReplayStep } from './replay-step';

@@ -1,6 +1,6 @@
+import type { PackedMap } from '@tribune/formats/msgpack';
 import { AUTHORITY_CONFIGURATION, CERTIFICATE_ROOT, LINKED_ADDRESSES, VIRTUAL_ADDRESS_POOL } from '@tribune/model';
 import type { Delta, EntryRow } from '@tribune/state-store';
-import type { PackedMap } from '@tribune/platform/msgpack';
 import type { ConsulRecord } from '../archive/consul-records';
 import { CERTIFICATE_RECORD, providerOf, signerAmong, type Provider } from './consul-certificates';
 import { membersOf, textOf } from './consul-json';

@@ -1,4 +1,4 @@
-import type { PackedMap } from '@tribune/platform/msgpack';
+import type { PackedMap } from '@tribune/formats/msgpack';
 import type { EntryRow } from '@tribune/state-store';
 import { RECORD, rowsOf } from './consul-rows';
 import { isOfOtherTenant } from './consul-tenants';

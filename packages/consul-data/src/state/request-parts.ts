@@ -1,4 +1,4 @@
-import type { PackedMap, PackedValue } from '@tribune/platform/msgpack';
+import type { PackedMap, PackedValue } from '@tribune/formats/msgpack';
 import type { ConsulRecord } from '../archive/consul-records';
 import { bytesOf, membersOf, uint64Of } from './consul-json';
 

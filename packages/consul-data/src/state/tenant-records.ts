@@ -1,7 +1,7 @@
 import { createHash } from 'node:crypto';
+import type { PackedMap, PackedValue } from '@tribune/formats/msgpack';
 import { NAMESPACE, namespaceEntryName, PARTITION } from '@tribune/model';
 import type { Namespace, Partition } from '@tribune/model';
-import type { PackedMap, PackedValue } from '@tribune/platform/msgpack';
 import type { EntryRow } from '@tribune/state-store';
 import { DEFAULT_NAME, tenant, tenantNameProblem, unscoped, type StoredName, type Tenant } from '@tribune/tenancy';
 import { plainJson } from './consul-config-entry';

@@ -1,4 +1,4 @@
-import { MsgpackWriter, unpackFirst } from '@tribune/platform/msgpack';
+import { MsgpackWriter, unpackFirst } from '@tribune/formats/msgpack';
 import { StateMachine, type ReadTables } from '@tribune/state-store';
 import { recordOf } from '../export/snapshot-record';
 import { anything, sealed, text } from '../forms/form';

@@ -1,4 +1,4 @@
-import { MsgpackWriter } from '@tribune/platform/msgpack';
+import { MsgpackWriter } from '@tribune/formats/msgpack';
 import { CONSUL_STATE_START } from '../archive/consul-records';
 import { measured, metaWithoutServers, writeConsulArchive } from '../archive/snapshot-archive';
 import { recordOf } from '../export/snapshot-record';

@@ -1,8 +1,8 @@
 import { once } from 'node:events';
 import { connect as connectHttp2, createServer as createHttp2Server } from 'node:http2';
 import { connect, createServer } from 'node:net';
+import { MsgpackWriter, unpackFirst } from '@tribune/formats/msgpack';
 import { systemClock } from '@tribune/platform';
-import { MsgpackWriter, unpackFirst } from '@tribune/platform/msgpack';
 import { eventually } from '@tribune/testkit';
 import { PROTOCOL } from '../detour';
 import { serveCalls } from '../transport/calls';

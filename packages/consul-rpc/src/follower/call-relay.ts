@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
+import { MsgpackWriter, type PackedMap, type PackedValue } from '@tribune/formats/msgpack';
 import { messageOf, sleep, splice, type Clock, type Security } from '@tribune/platform';
-import { MsgpackWriter, type PackedMap, type PackedValue } from '@tribune/platform/msgpack';
 import { PROTOCOL, type Detour, type RelayedCall } from '../detour';
 import { NO_LEADER } from '../http/server-api';
 import { connectServer, dialServer } from '../servers/connect-server';

@@ -1,6 +1,6 @@
 import type { Duplex } from 'node:stream';
+import { MsgpackWriter, unpackFirst, type PackedMap, type PackedValue } from '@tribune/formats/msgpack';
 import { foregroundClock, messageOf, type Security } from '@tribune/platform';
-import { MsgpackWriter, unpackFirst, type PackedMap, type PackedValue } from '@tribune/platform/msgpack';
 import { dialServer } from '../servers/connect-server';
 import { RemoteError } from '../servers/remote-calls';
 import { MessageEnd } from '../transport/message-end';

@@ -1,7 +1,7 @@
 import { addAbortSignal } from 'node:stream';
 import { convertArchive, type PlacedSnapshot } from '@tribune/consul-data/follower';
+import { MsgpackWriter } from '@tribune/formats/msgpack';
 import type { Security } from '@tribune/platform';
-import { MsgpackWriter } from '@tribune/platform/msgpack';
 import { PROTOCOL } from '../detour';
 import { dialServer } from '../servers/connect-server';
 import { headOn, snapshotRequest, snapshotResponse } from '../transport/snapshot-messages';

@@ -1,6 +1,6 @@
 import { consulStateOf, type Position, type RaftPeer } from '@tribune/consul-data/follower';
+import { MsgpackWriter } from '@tribune/formats/msgpack';
 import { messageOf, sleep, type Clock, type Logger, type Security } from '@tribune/platform';
-import { MsgpackWriter } from '@tribune/platform/msgpack';
 import type { StateMachine } from '@tribune/state-store';
 import { RaftClient } from './connection';
 import { packed, REQUEST, type Sender } from './messages';

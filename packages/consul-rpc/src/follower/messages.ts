@@ -1,5 +1,5 @@
 import { entryFromMembers, type LogEntry, type Position } from '@tribune/consul-data/follower';
-import { MsgpackWriter, type PackedMap } from '@tribune/platform/msgpack';
+import { MsgpackWriter, type PackedMap } from '@tribune/formats/msgpack';
 
 /** The byte before each request. The first five are those of hashicorp/raft; only Tribune's servers exchange the others. */
 export const REQUEST = { append: 0, vote: 1, snapshot: 2, timeoutNow: 3, preVote: 4, handover: 64, begin: 65 } as const;

@@ -53,7 +53,7 @@ function configOf({ tls: { internal_rpc: rpc }, acl, ...settings }: Settings): o
 /** What an agent wants in its certificate. */
 function requested(text: string, datacenter: string): CertificateRequest {
   // Few servers get such requests, and the reader is large.
-  const { readRequest } = require('@tribune/platform/x509') as typeof import('@tribune/platform/x509');
+  const { readRequest } = require('@tribune/formats/x509') as typeof import('@tribune/formats/x509');
   const { uris, ...names } = readRequest(text);
   const identity = readIdentity(uris[0] ?? '');
   if (identity?.kind !== 'agent') throw new Error('SPIFFE ID in CSR must be an agent ID');

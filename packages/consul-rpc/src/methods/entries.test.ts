@@ -1,5 +1,5 @@
 import { sealed, structure, text } from '@tribune/consul-data/forms';
-import { MsgpackWriter, unpackFirst } from '@tribune/platform/msgpack';
+import { MsgpackWriter, unpackFirst } from '@tribune/formats/msgpack';
 import { entryMethods } from './entries';
 
 test.each([

@@ -10,8 +10,8 @@ import {
   type Form,
   freeEntry,
 } from '@tribune/consul-data/forms';
+import { unpackFirst, type PackedMap, type PackedValue } from '@tribune/formats/msgpack';
 import type { Question } from '../http/server-api';
-import { unpackFirst, type PackedMap, type PackedValue } from '@tribune/platform/msgpack';
 import { configEntryDeleteResponse, configEntryListAllRequest, configEntryQuery } from '../structures/mesh';
 import { META } from '../structures/read-options';
 import { read, write, type Methods } from './method';

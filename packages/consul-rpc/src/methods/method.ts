@@ -1,8 +1,8 @@
 import type { Form } from '@tribune/consul-data/forms';
+import { MsgpackWriter, type PackedValue } from '@tribune/formats/msgpack';
 import type { CommunityGuard } from '../community-guard';
 import type { ConsulAgent } from '../consul-agent';
 import type { ApiAnswer, Asker, Parameters, Question, ServerApi } from '../http/server-api';
-import { MsgpackWriter, type PackedValue } from '@tribune/platform/msgpack';
 import type { Meta, ReadOptions } from '../structures/read-options';
 import type { LocalState } from './local-state';
 

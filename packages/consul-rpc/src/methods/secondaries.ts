@@ -81,7 +81,7 @@ export const secondaryMethods = (authority: AuthorityApi): Methods => ({
     shape: (tables, row, isOn) => tokenJson(tables, row, true, isOn),
   }),
   'ConnectCA.SignIntermediate': method(caSignRequest, text, async ({ CSR, Token }, { agent }) => {
-    const { readRequest } = require('@tribune/platform/x509') as typeof import('@tribune/platform/x509');
+    const { readRequest } = require('@tribune/formats/x509') as typeof import('@tribune/formats/x509');
     const { publicKey } = readRequest(CSR);
     const request = { datacenter: agent.datacenter ?? 'secondary', publicKey: publicKey + CSR };
     return (await authority.signIntermediate(request, Token)).certificate;

@@ -1,6 +1,6 @@
 import { bytes, structure, text, texts } from '@tribune/consul-data/forms';
+import { unpackFirst } from '@tribune/formats/msgpack';
 import type { MembershipApi } from '@tribune/protocol';
-import { unpackFirst } from '@tribune/platform/msgpack';
 
 type Event = Parameters<MembershipApi['fireEvent']>[0];
 

@@ -1,8 +1,8 @@
 import { decodeEntry, kindNamed, parseQualifiedName, type Kind } from '@tribune/config-entry';
 import { entryForm, flag, sealed, structure, text, texts, type Form } from '@tribune/consul-data/forms';
+import { MsgpackWriter, unpackFirst } from '@tribune/formats/msgpack';
 import * as api from '@tribune/http-api';
 import { messageOf } from '@tribune/platform';
-import { MsgpackWriter, unpackFirst } from '@tribune/platform/msgpack';
 import { configEntryDeleteResponse, intentionRequest } from '../structures/mesh';
 import type { Asked, Read } from './answer';
 import { bodyAs, Refusal, unsigned, write, type Json } from './operation';

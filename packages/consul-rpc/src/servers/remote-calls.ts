@@ -1,7 +1,7 @@
 import type { Duplex } from 'node:stream';
 import type { Form } from '@tribune/consul-data/forms';
+import { MsgpackWriter, unpackFirst, type PackedMap } from '@tribune/formats/msgpack';
 import { every, systemClock, type Timer } from '@tribune/platform';
-import { MsgpackWriter, unpackFirst, type PackedMap } from '@tribune/platform/msgpack';
 import { MessageEnd } from '../transport/message-end';
 import { YamuxSession } from '../transport/yamux-session';
 

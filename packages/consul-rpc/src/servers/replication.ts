@@ -1,8 +1,8 @@
 import { entryRowOf, replicatedRow } from '@tribune/consul-data';
 import { flag, structure, text, type Form } from '@tribune/consul-data/forms';
+import { unpackFirst, type PackedMap, type PackedValue } from '@tribune/formats/msgpack';
 import { encodeJson, parseJson, serviceHealthRecord } from '@tribune/http-api';
 import { FEDERATION_STATE, type CertificateRoot, type FederationState } from '@tribune/model';
-import { unpackFirst, type PackedMap, type PackedValue } from '@tribune/platform/msgpack';
 import type { EntryRow } from '@tribune/state-store';
 import { unscoped } from '@tribune/tenancy';
 import * as acl from '../structures/access';

@@ -10,7 +10,7 @@ import {
   text,
   time,
 } from '@tribune/consul-data/forms';
-import { MsgpackWriter, unpackFirst } from '@tribune/platform/msgpack';
+import { MsgpackWriter, unpackFirst } from '@tribune/formats/msgpack';
 import { registerRequest } from './catalog';
 
 const packed = (form, value) => {

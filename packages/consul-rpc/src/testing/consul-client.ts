@@ -1,6 +1,6 @@
 import type { Socket } from 'node:net';
 import type { ConnectionOptions } from 'node:tls';
-import { MsgpackWriter, unpackFirst, type PackedValue } from '@tribune/platform/msgpack';
+import { MsgpackWriter, unpackFirst, type PackedValue } from '@tribune/formats/msgpack';
 import { PROTOCOL } from '../detour';
 import { MessageEnd } from '../transport/message-end';
 import { encodeHeader, FLAG, FrameReader, TYPE, type FrameHeader } from '../transport/yamux-frame';

@@ -1,4 +1,4 @@
-import type { PackedValue } from '@tribune/platform/msgpack';
+import type { PackedValue } from '@tribune/formats/msgpack';
 import { RETRY_LATER } from '@tribune/protocol';
 import type { Answerer } from './calls';
 

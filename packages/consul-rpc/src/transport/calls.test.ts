@@ -1,6 +1,6 @@
 import { duplexPair } from 'node:stream';
 import { flag } from '@tribune/consul-data/forms';
-import { unpackFirst } from '@tribune/platform/msgpack';
+import { unpackFirst } from '@tribune/formats/msgpack';
 import { method } from '../methods/method';
 import { indexedDirEntries, keyRequest, kvsRequest } from '../structures/keys';
 import { serveCalls } from './calls';

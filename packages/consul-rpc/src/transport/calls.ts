@@ -1,6 +1,6 @@
 import type { Duplex } from 'node:stream';
+import { MsgpackWriter, unpackFirst, type PackedMap, type PackedValue } from '@tribune/formats/msgpack';
 import { messageOf } from '@tribune/platform';
-import { MsgpackWriter, unpackFirst, type PackedMap, type PackedValue } from '@tribune/platform/msgpack';
 import { MessageEnd } from './message-end';
 import type { Client, SharedLimit } from './shared-limit';
 import { ProtocolError } from './yamux-frame';

@@ -1,5 +1,5 @@
+import { MsgpackWriter } from '@tribune/formats/msgpack';
 import { seededRandom } from '@tribune/platform';
-import { MsgpackWriter } from '@tribune/platform/msgpack';
 import { pack } from '../testing/consul-client';
 import { MESSAGE_BYTES_MAX, MessageEnd } from './message-end';
 

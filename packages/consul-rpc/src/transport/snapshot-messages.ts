@@ -1,7 +1,7 @@
 import type { Duplex } from 'node:stream';
 import { flag, integer, structure, text, texts } from '@tribune/consul-data/forms';
+import { unpackFirst } from '@tribune/formats/msgpack';
 import { firstEvent } from '@tribune/platform';
-import { unpackFirst } from '@tribune/platform/msgpack';
 import { META } from '../structures/read-options';
 import { MessageEnd } from './message-end';
 import { ProtocolError } from './yamux-frame';

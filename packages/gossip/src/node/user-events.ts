@@ -1,5 +1,5 @@
+import { MsgpackWriter } from '@tribune/formats/msgpack';
 import { ownedBuffer } from '@tribune/platform';
-import { MsgpackWriter } from '@tribune/platform/msgpack';
 import type { UserEvent } from '@tribune/protocol';
 import { Fields } from '../transport/codec/fields';
 import type { EventMessage } from '../serf/serf-messages';

@@ -1,4 +1,4 @@
-import { MsgpackWriter } from '@tribune/platform/msgpack';
+import { MsgpackWriter } from '@tribune/formats/msgpack';
 import { Fields } from '../transport/codec/fields';
 import { malformed } from '../transport/codec/wire-error';
 import { SerfType } from './serf-codec';

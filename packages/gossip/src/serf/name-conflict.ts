@@ -1,4 +1,4 @@
-import { MsgpackWriter } from '@tribune/platform/msgpack';
+import { MsgpackWriter } from '@tribune/formats/msgpack';
 import type { Member, MemberStatus } from '@tribune/model';
 import type { Endpoint } from '../core/messages';
 import { addressBytes, addressText } from '../transport/codec/address';

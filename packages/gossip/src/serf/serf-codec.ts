@@ -1,5 +1,5 @@
+import { MsgpackWriter, type PackedValue } from '@tribune/formats/msgpack';
 import { ownedBuffer } from '@tribune/platform';
-import { MsgpackWriter, type PackedValue } from '@tribune/platform/msgpack';
 import { addressBytes, addressText } from '../transport/codec/address';
 import { Fields, UINT16_MAX, UINT32_MAX, UINT8_MAX } from '../transport/codec/fields';
 import { ValueReader } from '../transport/codec/value-reader';

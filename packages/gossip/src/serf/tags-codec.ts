@@ -1,4 +1,4 @@
-import { MsgpackWriter } from '@tribune/platform/msgpack';
+import { MsgpackWriter } from '@tribune/formats/msgpack';
 import { Fields } from '../transport/codec/fields';
 import { META_BYTES_MAX } from '../transport/codec/message-types';
 import { ValueReader } from '../transport/codec/value-reader';

@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { X509Certificate } from 'node:crypto';
 import { connect } from 'node:net';
-import { newPrivateKey, requestFor } from '@tribune/platform/x509';
+import { newPrivateKey, requestFor } from '@tribune/formats/x509';
 import { callUnary, openClient } from '@tribune/protocol';
 import { ConsulClient, grpcBridge } from '@tribune/consul-rpc/testing';
 import { eventually } from '@tribune/testkit';

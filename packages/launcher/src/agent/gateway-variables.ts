@@ -1,4 +1,5 @@
-import { messageOf, readOptions, splitHostPort, type OptionSpec } from '@tribune/platform';
+import { readOptions, type OptionSpec } from '@tribune/formats/options';
+import { messageOf, splitHostPort } from '@tribune/platform';
 
 /** The variables of `docs/reference/dns-gateway.md`. The agent reads `TRIBUNE_ADMIN_ADDRESS` itself. */
 const SPECS = {

@@ -1,7 +1,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { TestAuthority } from '@tribune/platform/testing';
+import { TestAuthority } from '@tribune/formats/testing';
 import { runAgent } from './run-agent';
 import { runValidate } from './run-validate';
 

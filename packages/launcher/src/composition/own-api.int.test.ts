@@ -2,8 +2,8 @@ import { createServer } from 'node:https';
 import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import type { AgentConfig } from '@tribune/config';
+import { TestAuthority } from '@tribune/formats/testing';
 import { TransportSecurity } from '@tribune/platform';
-import { TestAuthority } from '@tribune/platform/testing';
 import { ownApi, requestOwnApi } from './own-api';
 
 const listening = { http: 0, https: 0, grpc: 0, dns: 0, serfLan: 0 };

@@ -1,7 +1,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { TestAuthority } from '@tribune/formats/testing';
 import { Metrics, tlsDefaults, type TlsSettings, type TransportSecurity } from '@tribune/platform';
-import { TestAuthority } from '@tribune/platform/testing';
 import { RecordingLogger, SimClock } from '@tribune/testkit';
 import { certificateMetric } from '../telemetry/certificate-metric';
 import { AgentSecurity } from './security';

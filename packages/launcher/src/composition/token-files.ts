@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
+import { exactText } from '@tribune/formats/file-text';
 import { fileErrorText, type Clock, type Logger, type Startable, type Timer } from '@tribune/platform';
-import { exactText } from '@tribune/platform/file-text';
 import { AGENT_TOKENS, type AgentTokenName } from '@tribune/protocol';
 import type { AgentTokenStore } from './agent-token-store';
 

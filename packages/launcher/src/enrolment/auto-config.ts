@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { parseHostPort, type AgentConfig } from '@tribune/config';
+import { exactText } from '@tribune/formats/file-text';
 import { fileErrorText, joinHostPort, type Logger, makeFolder, replacePrivateFile } from '@tribune/platform';
-import { exactText } from '@tribune/platform/file-text';
 import { discoverAddresses } from '../host/discovery';
 import type { ReceivedConfig } from '../options/received-config';
 import { CertificateRequests, expiryMs, type RequestCollaborators } from './certificate-requests';

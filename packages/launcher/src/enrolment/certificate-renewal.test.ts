@@ -1,5 +1,5 @@
+import { issue, newPrivateKey, selfSign, type CertificateContent } from '@tribune/formats/x509';
 import { seededRandom, silentLogger, type IssuedCertificate } from '@tribune/platform';
-import { issue, newPrivateKey, selfSign, type CertificateContent } from '@tribune/platform/x509';
 import { SimClock } from '@tribune/testkit';
 import { CertificateRenewal } from './certificate-renewal';
 

@@ -57,7 +57,7 @@ export class CertificateRequests {
     previous?: IssuedCertificate,
   ): Promise<{ readonly issued: IssuedCertificate; readonly answer: Answer }> {
     const { clock, random } = this.collaborators;
-    const { newPrivateKey, publicKeyOf } = require('@tribune/platform/x509') as typeof import('@tribune/platform/x509');
+    const { newPrivateKey, publicKeyOf } = require('@tribune/formats/x509') as typeof import('@tribune/formats/x509');
     const privateKey = newPrivateKey();
     const { tls: _tls, ...names } = this.options;
     const request = { ...names, publicKey: publicKeyOf(privateKey) };

@@ -12,8 +12,8 @@ import {
   writeClusterCa,
 } from '@tribune/authority/cluster';
 import { loadConfig, parseFlags } from '@tribune/config';
+import { newPrivateKey, publicKeyOf } from '@tribune/formats/x509';
 import { certificatesIn, leadsTo, Metrics, silentLogger, systemRandom as random } from '@tribune/platform';
-import { newPrivateKey, publicKeyOf } from '@tribune/platform/x509';
 import { SimClock } from '@tribune/testkit';
 import { AgentSecurity } from '../composition/security';
 import { certificateMetric } from '../telemetry/certificate-metric';

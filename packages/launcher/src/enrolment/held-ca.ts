@@ -2,6 +2,7 @@ import { isIP } from 'node:net';
 import { join } from 'node:path';
 import { readClusterCa, signAgent, writeClusterCa, type AgentNames } from '@tribune/authority/cluster';
 import type { AgentConfig } from '@tribune/config';
+import { newPrivateKey, publicKeyOf } from '@tribune/formats/x509';
 import { agentIdentity, trustedCertificates, type ClusterCa } from '@tribune/model';
 import {
   messageOf,
@@ -13,7 +14,6 @@ import {
   type Startable,
   type Timer,
 } from '@tribune/platform';
-import { newPrivateKey, publicKeyOf } from '@tribune/platform/x509';
 import type { CertificateRequest, EnrolmentCertificate } from '@tribune/protocol';
 import { inPartition, tenant } from '@tribune/tenancy';
 import { SERVER_KEY_PAIR_FILE } from '../options/server-key-pair';

@@ -1,7 +1,7 @@
 import { readFileSync } from 'node:fs';
 import { loadConfig, parseFlags } from '@tribune/config';
+import { TestAuthority } from '@tribune/formats/testing';
 import { silentLogger, systemClock, systemRandom, TransportSecurity, type IssuedCertificate } from '@tribune/platform';
-import { TestAuthority } from '@tribune/platform/testing';
 import { enrolmentService, GrpcServer, type EnrolmentApi } from '@tribune/protocol';
 import { issuedCertificate, type IssuedCertificateCollaborators } from './issued-certificate';
 

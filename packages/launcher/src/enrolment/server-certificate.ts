@@ -55,7 +55,7 @@ async function issued(
   { view, authority, clock }: ServerCertificateCollaborators,
   signal: AbortSignal,
 ): Promise<IssuedCertificate> {
-  const { newPrivateKey, publicKeyOf } = require('@tribune/platform/x509') as typeof import('@tribune/platform/x509');
+  const { newPrivateKey, publicKeyOf } = require('@tribune/formats/x509') as typeof import('@tribune/formats/x509');
   const privateKey = newPrivateKey();
   for (;;) {
     const chain = issuingChain(view);

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
+import { TestAuthority } from '@tribune/formats/testing';
 import { tlsDefaults, TransportSecurity, usesTls } from '@tribune/platform';
-import { TestAuthority } from '@tribune/platform/testing';
 import { RecordingLogger } from '@tribune/testkit';
 import { checkTlsOf } from './check-tls';
 

@@ -5,8 +5,9 @@ import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { readWatchPlan, type WatchPlan } from '@tribune/config';
+import type { PlainObject } from '@tribune/formats/hcl';
 import { eventually, RecordingLogger } from '@tribune/testkit';
-import { systemClock, type PlainObject } from '@tribune/platform';
+import { systemClock } from '@tribune/platform';
 import { WatchRunner } from './watch-runner';
 
 const plan = (entry: PlainObject): WatchPlan =>

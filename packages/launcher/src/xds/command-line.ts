@@ -1,14 +1,9 @@
+import type { OptionSpec } from '@tribune/formats/options';
 import { defaultIntentionOf, isAllowedByDefault } from '@tribune/model';
-import {
-  accessSpecs,
-  FlagReader,
-  listOf,
-  LOG_LEVELS,
-  logJsonSpec,
-  tlsSpecs,
-  type LogLevel,
-  type OptionSpec,
-} from '@tribune/platform';
+import { LOG_LEVELS, logJsonSpec, type LogLevel } from '@tribune/platform';
+import { accessSpecs } from './access-options';
+import { FlagReader, listOf } from './flag-reader';
+import { tlsSpecs } from './service-security';
 
 /** Flags of the process; each can also be set as `TRIBUNE_…` in the environment. */
 export const commandLineSpecs = {

@@ -1,4 +1,5 @@
-import { createLogger, readOptions, runService, type OnShutdown } from '@tribune/platform';
+import { readOptions } from '@tribune/formats/options';
+import { createLogger, runService, type OnShutdown } from '@tribune/platform';
 import { keepHeapSmall } from '../host/heap-size';
 import { commandLineSpecs, readCommandLine } from './command-line';
 import { createXdsProcess } from './xds-process';

@@ -1,11 +1,9 @@
 import { NO_ACCESS_CONTROL, TokenResolver } from '@tribune/acl';
 import {
-  accessOptions,
   AdminServer,
   eventLoopLag,
   inSequence,
   Metrics,
-  serviceSecurity,
   systemClock,
   systemRandom,
   type LogSource,
@@ -13,8 +11,10 @@ import {
 } from '@tribune/platform';
 import { connectAnsweringServers, connectAuthority, connectState, GrpcServer } from '@tribune/protocol';
 import { createReplica, TokenUseReport } from '@tribune/replica';
+import { accessOptions } from './access-options';
 import type { CommandLine, Flags } from './command-line';
 import { addProxyServices } from './proxy-services';
+import { serviceSecurity } from './service-security';
 import { tunnelServer } from './tunnel/tunnel-server';
 
 export interface XdsProcess extends Startable {

@@ -3,7 +3,7 @@ import { createServer as createHttp } from 'node:http';
 import { createServer as createHttps } from 'node:https';
 import { connect, createServer, type AddressInfo, type Server } from 'node:net';
 import { readFileSync } from 'node:fs';
-import { TestAuthority } from '../testing/test-authority';
+import { TestAuthority } from '../../../formats/src/testing/test-authority';
 import { expectedServer } from '../tls/server-name';
 import { sendRequest, type Asked, type RequestBody } from './send-request';
 import { throughProxy } from './through-proxy';

@@ -1,6 +1,6 @@
 import { X509Certificate } from 'node:crypto';
 import type { DetailedPeerCertificate, TLSSocket } from 'node:tls';
-import { isIssuer } from '../x509/chain';
+import { isIssuer } from './chain';
 import { pemBlocks } from './system-authorities';
 
 /** A longer chain of a peer is not followed. */

@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { TestAuthority } from '../testing/test-authority';
+import { TestAuthority } from '../../../formats/src/testing/test-authority';
 import { readTlsFiles } from './tls-files';
 import { tlsDefaults } from './tls-settings';
 

@@ -10,7 +10,7 @@ import { readTlsFiles, TlsError, type KeyPair, type TlsFiles } from './tls-files
 import { tlsDefaults, type TlsSettings } from './tls-settings';
 import { trustAnchors } from './trust';
 import { withinTimerRange } from '../clock/clock';
-import { certificatesIn, leadsTo } from '../x509/chain';
+import { certificatesIn, leadsTo } from './chain';
 
 /** What servers issue to a client agent (`auto_encrypt`, `auto_config`). PEM. */
 export interface IssuedCertificate extends KeyPair {

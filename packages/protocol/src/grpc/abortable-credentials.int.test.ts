@@ -1,7 +1,7 @@
 import { once } from 'node:events';
 import { createServer } from 'node:net';
+import { TestAuthority } from '@tribune/formats/testing';
 import { silentLogger, systemClock, TransportSecurity } from '@tribune/platform';
-import { TestAuthority } from '@tribune/platform/testing';
 import { callUnary, GrpcServer, openClient } from '../index';
 
 const CONTROL = 'tribune.control.v1.Control';

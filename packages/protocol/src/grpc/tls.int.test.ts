@@ -2,6 +2,7 @@ import { once } from 'node:events';
 import { connect as connectPlainly } from 'node:net';
 import { connect } from 'node:tls';
 import type { Client } from '@grpc/grpc-js';
+import { TestAuthority } from '@tribune/formats/testing';
 import {
   HandshakeQueue,
   silentLogger,
@@ -11,7 +12,6 @@ import {
   type Security,
   type TlsSettings,
 } from '@tribune/platform';
-import { TestAuthority } from '@tribune/platform/testing';
 import { callUnary, GrpcServer, openClient, refused, type Access, type ServiceName } from '../index';
 
 const SERVER = 'server.dc1.consul';

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
+import type { Renewal } from '@tribune/formats/x509';
 import { formatTime } from '@tribune/http-api';
 import { wallAlarm, type Random, type Timer } from '@tribune/platform';
-import type { Renewal } from '@tribune/platform/x509';
 import {
   authoritySettings,
   CERTIFICATE_ROOT,
@@ -39,7 +39,7 @@ const ROOT_PART = 0.9;
 const FORCED_GENERATION_LEVEL = 9;
 
 /** These are loaded only on a leader. */
-const x509 = () => require('@tribune/platform/x509') as typeof import('@tribune/platform/x509');
+const x509 = () => require('@tribune/formats/x509') as typeof import('@tribune/formats/x509');
 const creation = () => require('@tribune/authority/root') as typeof import('@tribune/authority/root');
 
 /** Loaded only for authorities of Vault. */

@@ -1,7 +1,7 @@
 import { readFile, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { exactText } from '@tribune/formats/file-text';
 import { CodedError, messageOf } from '@tribune/platform';
-import { exactText } from '@tribune/platform/file-text';
 import { syncDirectory } from '@tribune/platform/system';
 import type { Configuration, LogIndex, Server } from '../core/message';
 import { replaceFile } from '../storage/durable-file';

@@ -1,7 +1,7 @@
 import type * as Http from 'node:http';
 import { dirname, join } from 'node:path';
 import type { ClusterCa } from '@tribune/model';
-import type * as X509 from '@tribune/platform/x509';
+import type * as X509 from '@tribune/formats/x509';
 import {
   agentAuthority,
   describeCluster,
@@ -207,7 +207,7 @@ export class Cluster extends Deployment<SimAgent> {
 
   private async distributeCertificates(): Promise<void> {
     if (this.options.hasClusterCa) return this.install(await newCaIn(this.applications));
-    const x509 = this.applications.require<typeof X509>(require.resolve('@tribune/platform/x509'));
+    const x509 = this.applications.require<typeof X509>(require.resolve('@tribune/formats/x509'));
     const issue = await agentAuthority(x509, TLS_DIRECTORY, this.wallMs);
     this.issueFiles = () => issue(this.datacenter);
     const files = await this.issueFiles();

@@ -1,6 +1,6 @@
 import type * as Http from 'node:http';
 import { text } from 'node:stream/consumers';
-import type * as X509 from '@tribune/platform/x509';
+import type * as X509 from '@tribune/formats/x509';
 import type { Cluster } from './cluster';
 import { APPLICATIONS_ADDRESS } from './settings';
 
@@ -20,7 +20,7 @@ export const VAULT = {
 };
 
 export const x509Of = ({ applications }: Cluster): typeof X509 =>
-  applications.require<typeof X509>(require.resolve('@tribune/platform/x509'));
+  applications.require<typeof X509>(require.resolve('@tribune/formats/x509'));
 
 /** Creates a CA of the company that has six years behind it and four ahead. An intermediate comes with its chain. */
 export async function companyAuthority(

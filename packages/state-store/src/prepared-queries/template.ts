@@ -1,6 +1,6 @@
+import { parseInterpolation, TemplateLimitError, type Scope } from '@tribune/formats/interpolation';
 import type { PreparedQuery, ServiceQuery } from '@tribune/http-api';
 import { messageOf } from '@tribune/platform';
-import { parseInterpolation, TemplateLimitError, type Scope } from '@tribune/platform/interpolation';
 import type * as Re2 from 're2js';
 
 const NAME_PREFIX_MATCH = 'name_prefix_match';

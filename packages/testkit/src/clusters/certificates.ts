@@ -1,5 +1,5 @@
 import { join } from 'node:path';
-import type * as X509 from '@tribune/platform/x509';
+import type * as X509 from '@tribune/formats/x509';
 
 const YEAR_MS = 365 * 86_400_000;
 

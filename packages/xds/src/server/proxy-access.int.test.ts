@@ -1,9 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { createAuthorizer, parseRules, type Grant } from '@tribune/acl';
+import { TestAuthority } from '@tribune/formats/testing';
 import { TestMesh } from '@tribune/mesh/testing';
 import { FEDERATION_STATE } from '@tribune/model';
 import { silentLogger, systemRandom } from '@tribune/platform';
-import { TestAuthority } from '@tribune/platform/testing';
 import type { CatalogApi } from '@tribune/protocol';
 import { DEFAULT_TENANT, qualify, tenant, type Tenant } from '@tribune/tenancy';
 import { SimClock } from '@tribune/testkit';

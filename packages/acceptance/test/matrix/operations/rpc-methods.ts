@@ -1,5 +1,5 @@
+import { MsgpackWriter } from '@tribune/formats/msgpack';
 import type { OperationName } from '@tribune/http-api';
-import { MsgpackWriter } from '@tribune/platform/msgpack';
 import { pack } from '@tribune/consul-rpc/testing';
 import { BEARER_TOKEN, registration } from '../fixture/objects';
 import { signingRequest } from '../fixture/signing-request';

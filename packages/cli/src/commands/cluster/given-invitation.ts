@@ -1,8 +1,8 @@
 import { existsSync } from 'node:fs';
 import { createInterface } from 'node:readline';
 import { parseInvitation, type InvitationText } from '@tribune/acl';
+import { exactText, readTextFile } from '@tribune/formats/file-text';
 import { readLimited } from '@tribune/platform';
-import { exactText, readTextFile } from '@tribune/platform/file-text';
 import type { Terminal } from '../../terminal/terminal';
 
 const BYTES_MAX = 64 << 10;

@@ -1,5 +1,5 @@
 import type { Readable } from 'node:stream';
-import { hclText } from '@tribune/platform/file-text';
+import { hclText } from '@tribune/formats/file-text';
 import { withContext } from '../../errors/command-error';
 import type { JsonObject } from '../../json/exact-json';
 import { readPath } from '../../terminal/read-argument';

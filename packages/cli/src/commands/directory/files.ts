@@ -1,9 +1,9 @@
 /** Finds and reads the files of a directory, and collects what is wrong with them. */
 import { existsSync, readdirSync, readFileSync, statSync, type Dirent } from 'node:fs';
 import { join } from 'node:path';
+import { commentedText } from '@tribune/formats/file-text';
 import { messageOf } from '@tribune/platform/coded-error';
 import { fileErrorText } from '@tribune/platform/file-error';
-import { commentedText } from '@tribune/platform/file-text';
 import { CommandError } from '../../errors/command-error';
 import { oneLine } from '../../output/printable';
 import { IGNORE_FILE, IgnoredFiles } from './ignored-files';

@@ -1,6 +1,6 @@
 /** Reads the objects of a directory from files in the formats of Consul's commands and API. */
 import type { Directory } from '@tribune/catalog-api';
-import { exactText, hclText } from '@tribune/platform/file-text';
+import { exactText, hclText } from '@tribune/formats/file-text';
 import { nearest } from '@tribune/platform/nearest';
 import { JsonSyntaxError, parseJson, printJson, type JsonObject } from '../../json/exact-json';
 import { tenancyNamed } from '../../tenancy/tenancy';

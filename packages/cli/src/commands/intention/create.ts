@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
+import { exactText } from '@tribune/formats/file-text';
 import { addressOf } from '@tribune/http-api/address';
 import { messageOf } from '@tribune/platform/coded-error';
 import { fileErrorText } from '@tribune/platform/file-error';
-import { exactText } from '@tribune/platform/file-text';
 import { CommandError, withContext } from '../../errors/command-error';
 import { pairs, toggle } from '../../flags/flag';
 import { tenancyFlags } from '../../flags/http-flags';

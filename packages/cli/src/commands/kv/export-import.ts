@@ -1,5 +1,5 @@
 import { existsSync } from 'node:fs';
-import { exactText } from '@tribune/platform/file-text';
+import { exactText } from '@tribune/formats/file-text';
 import { CommandError, expectArguments, withContext } from '../../errors/command-error';
 import { text, toggle } from '../../flags/flag';
 import { tenancyFlags } from '../../flags/http-flags';

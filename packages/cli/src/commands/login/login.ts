@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
+import { exactText } from '@tribune/formats/file-text';
 import { fileErrorText } from '@tribune/platform/file-error';
-import { exactText } from '@tribune/platform/file-text';
 import { CommandError, withContext } from '../../errors/command-error';
 import { pairs, text } from '../../flags/flag';
 import { tenancyFlags } from '../../flags/http-flags';

@@ -1,6 +1,6 @@
 /** Reads the public keys (recipients) and private keys (identities) of the `age` format. No message repeats a private key. */
 import { readFileSync } from 'node:fs';
-import { commentedText } from '@tribune/platform/file-text';
+import { commentedText } from '@tribune/formats/file-text';
 import { fileErrorText } from '@tribune/platform/file-error';
 import { CommandError } from '../../errors/command-error';
 import { age } from './age';

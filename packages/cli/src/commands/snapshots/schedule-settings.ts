@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { hclText } from '@tribune/formats/file-text';
 import { parseGoDuration } from '@tribune/http-api/duration';
 import { messageOf } from '@tribune/platform/coded-error';
 import { fileErrorText } from '@tribune/platform/file-error';
-import { hclText } from '@tribune/platform/file-text';
 import { CommandError } from '../../errors/command-error';
 import type { FlagValues } from '../../flags/flag';
 import { recipientsOf } from './age-keys';

@@ -1,6 +1,6 @@
 import { tmpdir } from 'node:os';
+import { readTextFile } from '@tribune/formats/file-text';
 import { foregroundClock, sleep } from '@tribune/platform';
-import { readTextFile } from '@tribune/platform/file-text';
 import { CommandError, expectArguments, withContext } from '../../errors/command-error';
 import { HttpFailure } from '../../http/failure';
 import { HttpClient } from '../../http/http-client';

@@ -1,6 +1,6 @@
 import type { Readable } from 'node:stream';
+import { hclText } from '@tribune/formats/file-text';
 import { MapReading, type Type } from '@tribune/http-api/type';
-import { hclText } from '@tribune/platform/file-text';
 import { withContext } from '../../errors/command-error';
 import type { JsonObject } from '../../json/exact-json';
 import { readPath } from '../../terminal/read-argument';

@@ -28,7 +28,7 @@ export const caCreate = command({
     ),
   },
   async run({ flags, terminal }) {
-    const { newPrivateKey, selfSign } = require('@tribune/platform/x509') as typeof import('@tribune/platform/x509');
+    const { newPrivateKey, selfSign } = require('@tribune/formats/x509') as typeof import('@tribune/formats/x509');
     const certificateFile = `${flags.domain}-agent-ca.pem`;
     const keyFile = `${flags.domain}-agent-ca-key.pem`;
     for (const file of [certificateFile, keyFile]) refuseExisting(file);

@@ -63,7 +63,7 @@ export const certCreate = command({
     terminal.print(`==> Using ${caFile} and ${caKeyFile}`);
     checkIssuer(issuer, caFile, caKeyFile);
 
-    const { issue, newPrivateKey } = require('@tribune/platform/x509') as typeof import('@tribune/platform/x509');
+    const { issue, newPrivateKey } = require('@tribune/formats/x509') as typeof import('@tribune/formats/x509');
     const privateKey = newPrivateKey();
     const name = `${role}.${flags.dc}.${flags.domain}`;
     const more = flags['additional-dnsname'].map((one) => one.trim()).filter(Boolean);

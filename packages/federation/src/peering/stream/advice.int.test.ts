@@ -1,8 +1,8 @@
 import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import { createServer } from 'node:tls';
+import { issue, newPrivateKey, publicKeyOf, selfSign } from '@tribune/formats/x509';
 import { TransportSecurity } from '@tribune/platform';
-import { issue, newPrivateKey, publicKeyOf, selfSign } from '@tribune/platform/x509';
 import { connectPeer } from '@tribune/protocol';
 import { adviceFor } from './advice';
 

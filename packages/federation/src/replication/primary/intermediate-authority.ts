@@ -1,7 +1,7 @@
+import type { Renewal } from '@tribune/formats/x509';
 import { askJson } from '@tribune/pipeline/forwarding';
 import { activeRoot, certificateRootOf } from '@tribune/mesh';
 import { messageOf, wallAlarm, type Clock, type Logger, type Timer } from '@tribune/platform';
-import type { Renewal } from '@tribune/platform/x509';
 import {
   AUTHORITY_CONFIGURATION,
   authoritySettings,
@@ -33,7 +33,7 @@ const WATCHED = [SIGNING_AUTHORITY.kind, CERTIFICATE_ROOT].map((kind) => `entrie
 /** The pause doubles, because Vault stores each certificate that it signs, and AWS bills it. */
 const RETRY_MS = { first: 1_000, most: 30_000 };
 
-const x509 = () => require('@tribune/platform/x509') as typeof import('@tribune/platform/x509');
+const x509 = () => require('@tribune/formats/x509') as typeof import('@tribune/formats/x509');
 
 /**
  * The certificate authority of a secondary datacenter: it has a key of its own, and a certificate of the primary's root. It is renewed

@@ -1,4 +1,4 @@
-import { MsgpackWriter } from '@tribune/platform/msgpack';
+import { MsgpackWriter } from '@tribune/formats/msgpack';
 import type { Random } from '@tribune/platform';
 import type { Coordinate } from '@tribune/protocol';
 import { Vivaldi } from './vivaldi';

@@ -1,4 +1,4 @@
-import type { PackedValue } from '@tribune/platform/msgpack';
+import type { PackedValue } from '@tribune/formats/msgpack';
 import { ValueReader } from './value-reader';
 import { malformed } from './wire-error';
 

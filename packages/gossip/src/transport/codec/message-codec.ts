@@ -1,4 +1,4 @@
-import { MsgpackWriter } from '@tribune/platform/msgpack';
+import { MsgpackWriter } from '@tribune/formats/msgpack';
 import type { Alive, Dead, Endpoint, IndirectPing, Message, Ping, Source, Suspect } from '../../core/messages';
 import { addressBytes, addressText } from './address';
 import { Fields, UINT16_MAX, UINT32_MAX } from './fields';

@@ -1,5 +1,5 @@
 import { createCipheriv } from 'node:crypto';
-import { MsgpackWriter } from '@tribune/platform/msgpack';
+import { MsgpackWriter } from '@tribune/formats/msgpack';
 import type { Message } from '../../core/messages';
 import { Keyring } from '../keyring/keyring';
 import { encodeMessage } from './message-codec';

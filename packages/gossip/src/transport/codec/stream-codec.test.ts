@@ -1,4 +1,4 @@
-import { MsgpackWriter } from '@tribune/platform/msgpack';
+import { MsgpackWriter } from '@tribune/formats/msgpack';
 import { seededRandom } from '@tribune/platform';
 import type { StateExchange } from '../../core/messages';
 import { Keyring } from '../keyring/keyring';

@@ -1,5 +1,5 @@
+import { MsgpackWriter } from '@tribune/formats/msgpack';
 import { declareSize } from '@tribune/platform';
-import { MsgpackWriter } from '@tribune/platform/msgpack';
 import type { PushedState, StateExchange } from '../../core/messages';
 import type { Keyring } from '../keyring/keyring';
 import { addressBytes } from './address';

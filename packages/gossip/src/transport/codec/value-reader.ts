@@ -1,4 +1,4 @@
-import { MsgpackError, unpackAt, type PackedValue, type Unpacked } from '@tribune/platform/msgpack';
+import { MsgpackError, unpackAt, type PackedValue, type Unpacked } from '@tribune/formats/msgpack';
 import { malformed } from './wire-error';
 
 /** Returns the MessagePack value at an offset, or undefined if its end has not arrived yet. */

@@ -1,5 +1,5 @@
 import { deepStrictEqual, match, ok } from 'node:assert';
-import type * as X509 from '@tribune/platform/x509';
+import type * as X509 from '@tribune/formats/x509';
 import { tlsFilesOf } from '@tribune/testkit';
 import type { SimAgent } from '../agent';
 import type { Cluster } from '../cluster';
@@ -65,7 +65,7 @@ export const certificateExpiry: Drill = {
       );
       match(await page(cluster, one, '/readyz'), /CERT_HAS_EXPIRED.*server\.dc1\.consul/);
     }
-    const x509 = applications.require<typeof X509>(require.resolve('@tribune/platform/x509'));
+    const x509 = applications.require<typeof X509>(require.resolve('@tribune/formats/x509'));
     const renewed = await tlsFilesOf(x509, '/tmp', server.machine.wallMs);
     for (const one of agents) {
       for (const [path, text] of Object.entries(renewed)) filesOf(one).writeFileSync(path, text);

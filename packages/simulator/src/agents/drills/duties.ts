@@ -1,6 +1,6 @@
 import { equal, match, ok } from 'node:assert';
 import { X509Certificate } from 'node:crypto';
-import type * as X509 from '@tribune/platform/x509';
+import type * as X509 from '@tribune/formats/x509';
 import type { Request } from '../clients';
 import type { Cluster } from '../cluster';
 import { accessorOf, applicationToken } from '../provision';
@@ -110,7 +110,7 @@ const rotatedRoot: Task = async (operator, name) => {
   const { applications, timeline } = operator.cluster;
   const leaf = (): Promise<{ CertPEM: string }> => operator.send(`GET /agent/connect/ca/leaf/${name}`);
   await leaf();
-  const PrivateKey = applications.require<typeof X509>(require.resolve('@tribune/platform/x509')).newPrivateKey();
+  const PrivateKey = applications.require<typeof X509>(require.resolve('@tribune/formats/x509')).newPrivateKey();
   await operator.send('PUT /connect/ca/configuration', { Provider: 'consul', Config: { PrivateKey } });
   await timeline.sleep(35_000);
   const chain = (await leaf()).CertPEM.split(/(?=-----BEGIN)/).map((pem) => new X509Certificate(pem));

@@ -1,4 +1,4 @@
-import type * as X509 from '@tribune/platform/x509';
+import type * as X509 from '@tribune/formats/x509';
 import { agentAuthority } from '@tribune/testkit';
 import type { SimProcess } from '../../machine/process';
 import { Timeline } from '../../machine/timeline';
@@ -182,7 +182,7 @@ export class Federation {
 
   private newAuthority(): Authority {
     const { applications } = this;
-    const x509 = applications.require<typeof X509>(require.resolve('@tribune/platform/x509'));
+    const x509 = applications.require<typeof X509>(require.resolve('@tribune/formats/x509'));
     return agentAuthority(x509, TLS_DIRECTORY, applications.machine.wallMs);
   }
 }

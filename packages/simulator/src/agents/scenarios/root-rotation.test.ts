@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import { gunzipSync } from 'node:zlib';
 import { DATA_DIR, TOKENS, withFederation } from '../outside-jest';
 
-const X509 = resolve(__dirname, '../../../../platform/dist/x509/index.js');
+const X509 = resolve(__dirname, '../../../../formats/dist/x509/index.js');
 
 const rootsAt = async (cluster): Promise<string[]> =>
   (await cluster.json(cluster.servers[0], 'GET /connect/ca/roots')).Roots.map(({ RootCert }) => RootCert);

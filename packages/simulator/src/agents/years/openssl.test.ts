@@ -1,4 +1,4 @@
-import { issue, newPrivateKey, selfSign, type CertificateContent } from '@tribune/platform/x509';
+import { issue, newPrivateKey, selfSign, type CertificateContent } from '@tribune/formats/x509';
 import { opensslProblem } from './openssl';
 
 type Content = Partial<CertificateContent>;

@@ -1,4 +1,4 @@
-import type * as X509 from '@tribune/platform/x509';
+import type * as X509 from '@tribune/formats/x509';
 import type { Cluster } from '../cluster';
 import { companyAuthority, MockVault, VAULT, x509Of } from '../mock-vault';
 

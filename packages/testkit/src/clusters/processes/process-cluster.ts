@@ -124,7 +124,7 @@ export class ProcessCluster {
   private async writeCertificates(): Promise<void> {
     const { directory, datacenter } = this;
     // Loading it takes long, and most tests that import this package need no certificate.
-    const x509 = require('@tribune/platform/x509') as typeof import('@tribune/platform/x509');
+    const x509 = require('@tribune/formats/x509') as typeof import('@tribune/formats/x509');
     this.authority = this.request.primary?.authority ?? (await agentAuthority(x509, directory, Date.now()));
     for (const role of ['server', 'client'] as const) {
       const files = await this.authority(datacenter, { role, directory, isLocal: true });

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
+import { TestAuthority } from '@tribune/formats/testing';
 import { TestMesh } from '@tribune/mesh/testing';
-import { TestAuthority } from '@tribune/platform/testing';
 import { ResourceEncoder } from '../../codec/resource-encoder';
 import type { Message } from '../message';
 import type { Resources } from '../resources';

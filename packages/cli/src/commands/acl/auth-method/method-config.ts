@@ -1,5 +1,5 @@
 import type { Readable } from 'node:stream';
-import { exactText } from '@tribune/platform/file-text';
+import { exactText } from '@tribune/formats/file-text';
 import { CommandError, withContext } from '../../../errors/command-error';
 import { text } from '../../../flags/flag';
 import { parseJson, type Json, type JsonObject } from '../../../json/exact-json';

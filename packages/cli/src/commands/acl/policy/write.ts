@@ -1,5 +1,5 @@
 import type { Readable } from 'node:stream';
-import { hclText } from '@tribune/platform/file-text';
+import { hclText } from '@tribune/formats/file-text';
 import { CommandError, usageError, withContext } from '../../../errors/command-error';
 import { optionalText, text, texts, toggle } from '../../../flags/flag';
 import { tenancyFlags } from '../../../flags/http-flags';

@@ -1,6 +1,6 @@
 import { doesNotMatch, match, notStrictEqual, ok, strictEqual } from 'node:assert';
 import type * as Files from 'node:fs';
-import type * as X509 from '@tribune/platform/x509';
+import type * as X509 from '@tribune/formats/x509';
 import type { SimAgent } from '../../agent';
 import { TLS_DIRECTORY, type Cluster } from '../../cluster';
 import { filesOf, type Drill } from '../drill';
@@ -84,7 +84,7 @@ async function rotateMeshRoot(operator: Operator, step: Step): Promise<void> {
     return (JSON.parse(text) as { ActiveRootID: string }).ActiveRootID;
   };
   const before = await root();
-  const { newPrivateKey } = cluster.applications.require<typeof X509>(require.resolve('@tribune/platform/x509'));
+  const { newPrivateKey } = cluster.applications.require<typeof X509>(require.resolve('@tribune/formats/x509'));
   const next = { Provider: 'consul', Config: { PrivateKey: newPrivateKey() } };
   operatorFilesOf(cluster).writeFileSync('next.json', JSON.stringify(next));
   await operator.follow(step);

@@ -1,6 +1,6 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { parseHcl, plainTree } from '@tribune/platform';
+import { parseHcl, plainTree } from '@tribune/formats/hcl';
 
 const GUIDES = join(__dirname, '../../../../../../docs/guides');
 

@@ -1,4 +1,4 @@
-import { hclItems, jsonItems } from './platform';
+import { hclItems, jsonItems } from '../../../../../formats/src/hcl/syntax';
 import type { PolicyRules } from '../../../../../acl/src/rules/rule';
 import { STANZAS } from '../../../../../acl/src/rules/stanzas';
 

@@ -1,4 +1,4 @@
-import { OptionsError, type OptionSpec } from './options';
+import { OptionsError, type OptionSpec } from '@tribune/formats/options';
 
 /** Flags about access control of the xDS process, as in Consul's `acl` stanza. */
 export const accessSpecs = {

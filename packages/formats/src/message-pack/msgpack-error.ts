@@ -1,4 +1,4 @@
-import { CodedError } from '../errors/coded-error';
+import { CodedError } from '@tribune/platform/coded-error';
 
 /** The bytes are not MessagePack, or a value exceeds a limit. */
 export class MsgpackError extends CodedError<{ readonly code: 'MSGPACK' }> {

@@ -1,4 +1,4 @@
-import { newPrivateKey, publicKeyOf } from './private-key';
+import { newPrivateKey, publicKeyOf } from '@tribune/platform';
 import { requestFor } from './issue';
 import { readRequest } from './read-request';
 

@@ -2,10 +2,9 @@ import { randomBytes } from 'node:crypto';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { tlsDefaults, type TlsSettings } from '../tls/tls-settings';
+import { newPrivateKey, tlsDefaults, type TlsSettings } from '@tribune/platform';
 import type { CertificateContent, Issuer } from '../x509/content';
 import { issue, selfSign } from '../x509/issue';
-import { newPrivateKey } from '../x509/private-key';
 
 const DAY_MS = 86_400_000;
 

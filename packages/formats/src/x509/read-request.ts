@@ -1,5 +1,5 @@
 import { createPublicKey } from 'node:crypto';
-import { addressText } from '../network/address-bytes';
+import { addressText } from '@tribune/platform/address-bytes';
 import { bytesOf, childrenOf, contentOf, isOid, octetsOf, parse, tagOf, type Element } from './ber';
 import { REQUESTED_EXTENSIONS, SUBJECT_ALT_NAME } from './extensions';
 

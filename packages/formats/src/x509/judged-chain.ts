@@ -1,6 +1,6 @@
 import { X509Certificate } from 'node:crypto';
+import { certificatesIn, isIssuer } from '@tribune/platform';
 import { numberOf } from './ber';
-import { certificatesIn, isIssuer } from './chain';
 import { BASIC_CONSTRAINTS, PURPOSES } from './extensions';
 import { extensionOf } from './issue';
 import { barredName } from './name-constraints';

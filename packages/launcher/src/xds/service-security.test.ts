@@ -1,5 +1,5 @@
-import { readOptions } from '../environment/options';
-import { silentLogger } from '../logger/logger';
+import { readOptions } from '@tribune/formats/options';
+import { silentLogger } from '@tribune/platform';
 import { serviceSecurity, tlsSettingsOf, tlsSpecs } from './service-security';
 
 const settings = (...argv: string[]) => tlsSettingsOf(readOptions(tlsSpecs, argv, {}));

@@ -1,7 +1,7 @@
 import { createPrivateKey, generateKeyPairSync, X509Certificate } from 'node:crypto';
+import { newPrivateKey } from '@tribune/platform';
 import type { CertificateContent } from './content';
 import { crossSign, issue, selfSign, subjectKeyIdOf } from './issue';
-import { newPrivateKey } from './private-key';
 
 const content: CertificateContent = {
   commonName: 'Test',

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 import { isIP } from 'node:net';
-import { addressBytes } from '../network/address-bytes';
+import { addressBytes } from '@tribune/platform/address-bytes';
 import type { CertificateContent } from './content';
 import { bits, implicit, integer, octets, oid, sequence, tagged, yes, type Der } from './der';
 

@@ -1,7 +1,7 @@
 /** Turns the bytes of a user's file into text. A byte that is not UTF-8 is an error, unless it stands in a comment. */
 import { isUtf8 } from 'node:buffer';
 import { readFileSync } from 'node:fs';
-import { fileErrorText } from '../errors/file-error';
+import { fileErrorText } from '@tribune/platform/file-error';
 import { HclError, placeOf } from './hcl-error';
 import { tokensOf } from './tokens';
 

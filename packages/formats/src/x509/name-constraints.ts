@@ -1,4 +1,4 @@
-import { addressBytes } from '../network/address-bytes';
+import { addressBytes } from '@tribune/platform/address-bytes';
 import { bytesOf, childrenOf, contentOf, parse, tagOf, textOf, type Element } from './ber';
 import { NAME_CONSTRAINTS } from './extensions';
 import { extensionOf, subjectNameOf } from './issue';

@@ -1,4 +1,4 @@
-import { seededRandom } from '../random/random';
+import { seededRandom } from '@tribune/platform';
 import { MsgpackError } from './msgpack-error';
 import { unpackAt, unpackFirst, type PackedValue } from './packed-value';
 

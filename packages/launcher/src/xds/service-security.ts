@@ -1,10 +1,17 @@
-import type { OptionSpec } from '../environment/options';
-import { CodedError, messageOf } from '../errors/coded-error';
-import type { Logger } from '../logger/logger';
-import { isCipherSuite } from './cipher-suites';
-import { hasEcdhCurve } from './ecdh-curves';
-import { TLS_VERSIONS, tlsDefaults, usesTls, type TlsSettings } from './tls-settings';
-import { TransportSecurity, type Security } from './transport-security';
+import type { OptionSpec } from '@tribune/formats/options';
+import {
+  CodedError,
+  hasEcdhCurve,
+  isCipherSuite,
+  messageOf,
+  TLS_VERSIONS,
+  tlsDefaults,
+  TransportSecurity,
+  usesTls,
+  type Logger,
+  type Security,
+  type TlsSettings,
+} from '@tribune/platform';
 
 /** Flags of every service that can run as a process of its own; each means what Consul's key of the same name does. */
 export const tlsSpecs = {

@@ -1,10 +1,10 @@
 import { readFileSync } from 'node:fs';
-import { CodedError } from '../errors/coded-error';
-import { fileErrorText } from '../errors/file-error';
+import { V8_TUNING_VARIABLE } from '@tribune/platform';
+import { CodedError } from '@tribune/platform/coded-error';
+import { fileErrorText } from '@tribune/platform/file-error';
+import { CLOUD_METADATA_VARIABLE } from '@tribune/platform/metadata-variable';
 import { exactText } from '../hcl/file-text';
-import { V8_TUNING_VARIABLE } from '../memory/v8-flags';
-import { CLOUD_METADATA_VARIABLE } from '../network/metadata-variable';
-import { flagWordsOf } from '../text/go-flags';
+import { flagWordsOf } from './go-flags';
 
 /** One option of a standalone service: `--grpc-address` on the command line, `TRIBUNE_GRPC_ADDRESS` in the environment. */
 export interface OptionSpec {

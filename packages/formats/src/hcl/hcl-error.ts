@@ -1,4 +1,4 @@
-import { CodedError } from '../errors/coded-error';
+import { CodedError } from '@tribune/platform/coded-error';
 
 /** A place in a text, counted from 1. */
 export interface Place {

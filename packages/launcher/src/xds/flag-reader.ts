@@ -1,4 +1,4 @@
-import { OptionsError } from './options';
+import { OptionsError } from '@tribune/formats/options';
 
 interface HostPort {
   readonly host: string;
