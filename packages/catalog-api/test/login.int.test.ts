@@ -4,8 +4,8 @@ import { createServer as createTlsServer, type ServerOptions } from 'node:https'
 import { once } from 'node:events';
 import type { AddressInfo } from 'node:net';
 import { tokenEntry } from '@tribune/acl';
+import { newPrivateKey, selfSign } from '@tribune/formats/x509';
 import { readLimited } from '@tribune/platform';
-import { newPrivateKey, selfSign } from '@tribune/platform/x509';
 import { exportJWK, SignJWT } from 'jose';
 import { startGuarded } from './harness/access';
 import type { Harness } from './harness/agent-harness';

@@ -1,5 +1,5 @@
 import { createPrivateKey, X509Certificate } from 'node:crypto';
-import { newPrivateKey, selfSign } from '@tribune/platform/x509';
+import { newPrivateKey, selfSign } from '@tribune/formats/x509';
 import { AUTHORITY_CONFIGURATION, CERTIFICATE_ROOT, SIGNING_AUTHORITY, type SigningAuthority } from '@tribune/model';
 import { eventually } from '@tribune/testkit';
 import { jsonOf, textOf } from './harness/ask';

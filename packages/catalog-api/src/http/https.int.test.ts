@@ -1,8 +1,8 @@
 import { Agent, get } from 'node:https';
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { readFileSync } from 'node:fs';
+import { TestAuthority } from '@tribune/formats/testing';
 import { TransportSecurity, type TlsSettings } from '@tribune/platform';
-import { TestAuthority } from '@tribune/platform/testing';
 import { eventually, RecordingLogger } from '@tribune/testkit';
 import { ConnectionCap } from './connection-cap';
 import type { Dispatcher } from './dispatcher';

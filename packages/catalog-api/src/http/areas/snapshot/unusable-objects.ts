@@ -1,9 +1,9 @@
 import { ACL_KINDS, methodOf, parseRules, policyOf, ruleOf, tenantOfEntry } from '@tribune/acl';
 import { entryOf, serviceResolver, type ServiceResolver } from '@tribune/config-entry';
+import { parseInterpolation } from '@tribune/formats/interpolation';
 import type { PreparedQuery } from '@tribune/http-api';
 import { PREPARED_QUERY } from '@tribune/model';
 import { messageOf, systemClock } from '@tribune/platform';
-import { parseInterpolation } from '@tribune/platform/interpolation';
 import { hasTenants, type EntryRow, type ReadTables } from '@tribune/state-store';
 import { compileTemplate, isTemplate } from '@tribune/state-store/prepared-queries';
 import { readable } from '@tribune/tenancy';

@@ -9,11 +9,11 @@ import {
   type BindingRule,
   type GivenToken,
 } from '@tribune/acl';
+import { parseInterpolation } from '@tribune/formats/interpolation';
 import { quoteGo } from '@tribune/http-api';
 import type { ReadTables } from '@tribune/state-store';
 import type { Tenant } from '@tribune/tenancy';
 import { compileFilter } from '../../../../core/queries/filter/filter';
-import { parseInterpolation } from '@tribune/platform/interpolation';
 import type { Identity, Verifier } from './identity';
 
 type Bound = Pick<GivenToken, 'Policies' | 'Roles' | 'ServiceIdentities' | 'NodeIdentities' | 'TemplatedPolicies'>;

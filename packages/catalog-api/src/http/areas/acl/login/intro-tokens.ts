@@ -1,6 +1,6 @@
+import { parseInterpolation } from '@tribune/formats/interpolation';
 import type { JsonValue } from '@tribune/model';
 import { compileFilter } from '../../../../core/queries/filter/filter';
-import { parseInterpolation } from '@tribune/platform/interpolation';
 import { jwtVerifier } from './jwt-verifier';
 import { JWT, readConfig } from './method-config';
 

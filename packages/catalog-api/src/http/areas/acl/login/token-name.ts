@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import type { AuthMethod } from '@tribune/acl';
-import { parseInterpolation } from '@tribune/platform/interpolation';
+import { parseInterpolation } from '@tribune/formats/interpolation';
 
 type Named = Pick<AuthMethod, 'Name' | 'Type' | 'TokenNameFormat'>;
 
