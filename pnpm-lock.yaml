@@ -329,6 +329,9 @@ importers:
       '@tribune/state-store':
         specifier: workspace:*
         version: link:../state-store
+      '@tribune/telemetry':
+        specifier: workspace:*
+        version: link:../telemetry
       '@tribune/tenancy':
         specifier: workspace:*
         version: link:../tenancy
@@ -568,6 +571,9 @@ importers:
       '@tribune/raft-core':
         specifier: workspace:*
         version: link:../raft-core
+      '@tribune/telemetry':
+        specifier: workspace:*
+        version: link:../telemetry
       '@tribune/tenancy':
         specifier: workspace:*
         version: link:../tenancy
@@ -919,6 +925,9 @@ importers:
       '@tribune/state-store':
         specifier: workspace:*
         version: link:../state-store
+      '@tribune/telemetry':
+        specifier: workspace:*
+        version: link:../telemetry
       '@tribune/tenancy':
         specifier: workspace:*
         version: link:../tenancy
@@ -947,6 +956,9 @@ importers:
       '@tribune/platform':
         specifier: workspace:*
         version: link:../platform
+      '@tribune/telemetry':
+        specifier: workspace:*
+        version: link:../telemetry
       '@tribune/testkit':
         specifier: workspace:*
         version: link:../testkit
@@ -1341,6 +1353,16 @@ importers:
       fast-check:
         specifier: 5.0.1
         version: 5.0.1
+
+  packages/telemetry:
+    dependencies:
+      '@tribune/platform':
+        specifier: workspace:*
+        version: link:../platform
+    devDependencies:
+      '@tribune/testkit':
+        specifier: workspace:*
+        version: link:../testkit
 
   packages/tenancy: {}
 

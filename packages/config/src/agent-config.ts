@@ -4,6 +4,7 @@ import type { RaftServerOptions } from '@tribune/raft-core';
 import type { CheckDefinition, GateChoices, ServiceDefinition } from '@tribune/model';
 import type { AgentTokenSecrets, GrpcServerOptions } from '@tribune/protocol';
 import type { LogLevel, RotatingFileOptions, TlsSettings } from '@tribune/platform';
+import type { MetricsPushOptions } from '@tribune/telemetry/push';
 import type { SegmentConfig } from './build/segments';
 import type { Plan } from './plan/plan';
 import type { DecodedAgent } from './schema/agent-fields';
@@ -209,12 +210,4 @@ export interface JoinPlan {
   readonly intervalMs: number;
   /** 0: no limit. */
   readonly attemptsMax: number;
-}
-
-/** Where metrics are sent to. */
-export interface MetricsPushOptions {
-  readonly statsd?: HostPort;
-  readonly statsite?: HostPort;
-  readonly dogstatsd?: HostPort | { readonly path: string };
-  readonly dogstatsdTags: readonly string[];
 }

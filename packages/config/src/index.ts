@@ -2,14 +2,7 @@
  * The agent's configuration: files and flags become one validated `AgentConfig`.
  * @packageDocumentation
  */
-export type {
-  AccessControlConfig,
-  AgentConfig,
-  HostPort,
-  JoinPlan,
-  ListenAddress,
-  MetricsPushOptions,
-} from './agent-config';
+export type { AccessControlConfig, AgentConfig, HostPort, JoinPlan, ListenAddress } from './agent-config';
 export { parseHostPort } from './build/addresses';
 export { debugConfigOf } from './debug-config';
 export { cloud, discoveryFindings, isDiscoveryQuery, shownEntry } from './discovery-query';

@@ -1,4 +1,4 @@
-import type { TelemetryOptions } from '@tribune/platform';
+import type { TelemetryOptions } from '@tribune/telemetry';
 
 /** `telemetry` of the configuration, without what sends metrics. */
 export type TelemetrySettings = Omit<TelemetryOptions, 'own'> & {

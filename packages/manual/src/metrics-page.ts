@@ -1,4 +1,4 @@
-import { CONSUL_METRICS } from '@tribune/platform';
+import { CONSUL_METRICS } from '@tribune/telemetry';
 import { code, groupBy, page, prose, sentence, table } from './markdown';
 
 const INTRODUCTION = `Every agent serves these metrics at \`/metrics\` in Prometheus's format, together with the standard \`process_*\` ones. Those of Raft exist only on servers, and those of the replica on client agents and workers. [Monitoring](../guides/monitor.md) says which to alert on.`;

@@ -6,19 +6,19 @@ import {
   messageOf,
   processMetrics,
   sleep,
-  Telemetry,
   type Logger,
   type Readiness,
 } from '@tribune/platform';
 import type { AgentControl } from '@tribune/catalog-api';
 import { ownTokenOf, type AgentTokenName, type ControlApi } from '@tribune/protocol';
+import { Telemetry } from '@tribune/telemetry';
+import { MetricsPush } from '@tribune/telemetry/push';
 import { AgentTokenStore } from '../composition/agent-token-store';
 import { outdateIgnoredTokens } from '../composition/persisted-tokens';
 import { ConditionalComponent } from '../components/conditional-component';
 import { InlineComponent } from '../components/component';
 import type { Component } from '../components/component';
-import { certificateMetric } from '../telemetry/certificate-metric';
-import { MetricsPush } from '../telemetry/metrics-push';
+import { certificateMetric } from '../composition/certificate-metric';
 import { RemoteExec } from '../remote-exec/remote-exec';
 import type * as SnapshotModule from '../snapshots/snapshot-process';
 import { Supervisor } from '../supervisor/supervisor';

@@ -1,11 +1,12 @@
 import { telemetryOptionsOf, type AgentConfig } from '@tribune/config';
-import { hostMetrics, messageOf, processMetrics, Telemetry, type Readiness } from '@tribune/platform';
+import { hostMetrics, messageOf, processMetrics, type Readiness } from '@tribune/platform';
+import { Telemetry } from '@tribune/telemetry';
+import { MetricsPush } from '@tribune/telemetry/push';
 import { InlineComponent } from '../components/component';
 import type { AgentHooks, AgentPorts } from '../composition/composition';
 import type { AgentIdentity } from '../options/identity';
 import { Family } from '../processes/family';
 import { Supervisor } from '../supervisor/supervisor';
-import { MetricsPush } from '../telemetry/metrics-push';
 import type { RunningAgent } from './agent';
 
 /** With `layout = "processes"`, the agent runs no piece itself. It starts a program for each, and passes its signals on to them. */

@@ -1,5 +1,6 @@
 import type { ClientLimits, Spent } from '@tribune/client-limits';
-import { Telemetry, type Interval, type LogRecord, type LogSource, type OtherConnections } from '@tribune/platform';
+import type { LogRecord, LogSource, OtherConnections } from '@tribune/platform';
+import { Telemetry, type Interval } from '@tribune/telemetry';
 import type { ConnectionKind, HeadCalls } from './process-calls';
 import type { ProcessChannel } from './process-channel';
 import { SharedConnections, type CountedConnections } from './shared-connections';

@@ -1,7 +1,8 @@
 import type { Spent } from '@tribune/client-limits';
 import type { AgentConfig } from '@tribune/config';
 import type { AclMode } from '@tribune/model';
-import type { BoundSocket, Interval, LogLevel, LogRecord, MetricReading, Readiness } from '@tribune/platform';
+import type { BoundSocket, LogLevel, LogRecord, MetricReading, Readiness } from '@tribune/platform';
+import type { Interval } from '@tribune/telemetry';
 import type { ReceivedConfig } from '../options/received-config';
 import type { AgentIdentity } from '../options/identity';
 

@@ -5,7 +5,7 @@ import type { ClientLimits } from '@tribune/client-limits';
 import type { AgentConfig, PieceName } from '@tribune/config';
 import type { QueryLimit } from '@tribune/dns-gateway';
 import type { GatewayRoutes } from '@tribune/federation';
-import type { BoundSocket, Clock, LogSource, Metrics, Random, SocketName, Telemetry } from '@tribune/platform';
+import type { BoundSocket, Clock, LogSource, Metrics, Random, SocketName } from '@tribune/platform';
 import type {
   AgentApi,
   AuthorityApi,
@@ -20,6 +20,7 @@ import type {
 import type { ServerStanding } from '@tribune/raft-core';
 import type { Permits, StoredAnswers, TenancySwitch } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
+import type { Telemetry } from '@tribune/telemetry';
 import type { FamilyHead } from '../channel/family-head';
 import type { ReceivedConfig } from '../options/received-config';
 import type { Step } from '../supervisor/supervisor';

@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { TestAuthority } from '@tribune/formats/testing';
 import { Metrics, tlsDefaults, type TlsSettings, type TransportSecurity } from '@tribune/platform';
 import { RecordingLogger, SimClock } from '@tribune/testkit';
-import { certificateMetric } from '../telemetry/certificate-metric';
+import { certificateMetric } from './certificate-metric';
 import { AgentSecurity } from './security';
 
 const DAY_MS = 86_400_000;

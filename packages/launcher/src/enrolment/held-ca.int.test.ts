@@ -16,7 +16,7 @@ import { newPrivateKey, publicKeyOf } from '@tribune/formats/x509';
 import { certificatesIn, leadsTo, Metrics, silentLogger, systemRandom as random } from '@tribune/platform';
 import { SimClock } from '@tribune/testkit';
 import { AgentSecurity } from '../composition/security';
-import { certificateMetric } from '../telemetry/certificate-metric';
+import { certificateMetric } from '../composition/certificate-metric';
 import { HeldCa } from './held-ca';
 
 const machine = { hostName: () => 's1', interfaces: () => [] };

@@ -1,6 +1,5 @@
 import { connect, type Socket } from 'node:net';
-import { libc } from '@tribune/platform';
-import { UnixDatagram } from './unix-datagram';
+import { libc, UnixDatagram } from '@tribune/platform';
 
 const SOCKET = '/dev/log';
 

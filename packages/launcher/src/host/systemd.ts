@@ -6,6 +6,7 @@ import {
   joinHostPort,
   messageOf,
   passedDescriptors,
+  UnixDatagram,
   type BoundSocket,
   type Clock,
   type Logger,
@@ -13,7 +14,6 @@ import {
   type Startable,
   type Timer,
 } from '@tribune/platform';
-import { UnixDatagram } from './unix-datagram';
 
 /** This names the sockets that the agent has left with systemd, as opposed to those of a socket unit. */
 const STORE_NAME = 'tribune-listener';

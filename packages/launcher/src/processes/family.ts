@@ -14,8 +14,8 @@ import {
   type BoundSocket,
   type MetricReading,
   type SocketName,
-  type Telemetry,
 } from '@tribune/platform';
+import type { Telemetry } from '@tribune/telemetry';
 import type { ConnectionCounts, ConnectionKind, PieceCalls } from '../channel/process-calls';
 import type { Remote } from '../channel/process-channel';
 import { CountedConnections } from '../channel/shared-connections';

@@ -15,13 +15,13 @@ const WITH_PROCESS_STATE = [
   'consul-rpc/dist/follower/grpc-refusal.js',
   'grpc-js/build/src/subchannel-pool.js',
   'health-runner/dist/checks/http/expectations.js',
-  'launcher/dist/host/unix-datagram.js',
   'platform/dist/event-loop/turns.js',
   'platform/dist/http/unread-answers.js',
   'platform/dist/memory/large-buffers.js',
   'platform/dist/memory/process-memory.js',
   'platform/dist/network/inherited-sockets.js',
   'platform/dist/network/spare-descriptors.js',
+  'platform/dist/network/unix-datagram.js',
   'protocol/dist/grpc/slow-readers.js',
 ];
 

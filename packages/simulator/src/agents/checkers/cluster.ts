@@ -38,7 +38,7 @@ const BOUNDED = [
   'state-store/dist/transaction/transaction',
   ...['change-log', 'recent-changes', 'service-changes'].map((name) => `catalog-api/dist/core/watch/${name}`),
   // These have an entry for each route and status.
-  ...['platform/dist/metrics/', 'platform/dist/telemetry/read-series', 'catalog-api/dist/http/request-metrics'],
+  ...['platform/dist/metrics/', 'telemetry/dist/read-series', 'catalog-api/dist/http/request-metrics'],
 ];
 
 /** The leader replaces the node of a lost disk, with its instances, within this time. */

@@ -11,7 +11,7 @@ const FLAKY_PORT = 8081;
 const TTL_S = 20;
 /** Code takes no virtual time. Loading it takes about the other half of the promised second. */
 const PAUSE_MS_MAX = 500;
-const DATAGRAMS = join(dirname(require.resolve('@tribune/launcher')), 'host/unix-datagram.js');
+const DATAGRAMS = join(dirname(require.resolve('@tribune/platform')), 'network/unix-datagram.js');
 
 /** The rows have their indexes, so even a change that is undone shows. */
 const SEEN = [

@@ -1,4 +1,4 @@
-import { countOf, type Distribution } from '../metrics/distribution';
+import { countOf, type Distribution } from '@tribune/platform';
 
 /** As often as `count` the value was about `value`. */
 export interface Point {

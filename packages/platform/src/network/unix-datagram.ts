@@ -1,5 +1,5 @@
 import { getSystemErrorName } from 'node:util';
-import { libc, type Libc } from '@tribune/platform';
+import { libc, type Libc } from '../child/libc';
 
 // From sys/socket.h of Linux.
 const AF_UNIX = 1;

@@ -1,4 +1,4 @@
-import { Metrics } from '../metrics/metrics';
+import { Metrics } from '@tribune/platform';
 import { Telemetry, TELEMETRY_DEFAULTS } from './telemetry';
 
 const OPTIONS = { ...TELEMETRY_DEFAULTS, hostName: 'h', own: { node: 'n1', datacenter: 'dc1' } };

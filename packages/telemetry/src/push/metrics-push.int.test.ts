@@ -1,10 +1,10 @@
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { connect, createServer, type AddressInfo } from 'node:net';
-import type { MetricsPushOptions } from '@tribune/config';
-import { Metrics, Telemetry, TELEMETRY_DEFAULTS } from '@tribune/platform';
+import { Metrics } from '@tribune/platform';
 import { eventually, RecordingLogger, SimClock } from '@tribune/testkit';
-import { MetricsPush } from './metrics-push';
+import { Telemetry, TELEMETRY_DEFAULTS } from '../telemetry';
+import { MetricsPush, type MetricsPushOptions } from './metrics-push';
 
 const OPTIONS: MetricsPushOptions = { dogstatsdTags: ['env:test'] };
 const NAMING = {

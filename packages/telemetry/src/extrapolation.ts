@@ -1,4 +1,4 @@
-import { countOf, since, type Distribution } from '../metrics/distribution';
+import { countOf, since, type Distribution } from '@tribune/platform';
 
 interface Known {
   readonly timed: Distribution;

@@ -1,5 +1,5 @@
 import type { Metrics } from '@tribune/platform';
-import type { AgentSecurity } from '../composition/security';
+import type { AgentSecurity } from './security';
 
 /** The series are absent without a certificate. */
 export function certificateMetric(

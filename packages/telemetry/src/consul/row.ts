@@ -1,4 +1,4 @@
-import type { ConsulMetric, Labels } from './series';
+import type { ConsulMetric, Labels } from '../series';
 
 export type Extra = Omit<ConsulMetric, 'type' | 'name' | 'from' | 'help'>;
 type Row = (name: string, from: string, help: string, extra?: Extra) => ConsulMetric;

@@ -1,4 +1,4 @@
-import { countOf, quantileOf } from '../metrics/distribution';
+import { countOf, quantileOf } from '@tribune/platform';
 import { keyOf, type Labels, type Series } from './series';
 
 const QUANTILES = [0.5, 0.9, 0.99];

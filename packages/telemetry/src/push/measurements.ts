@@ -1,14 +1,8 @@
-import {
-  increaseOf,
-  isAllowed,
-  joinedName,
-  keyOf,
-  pointsOf,
-  type MetricReading,
-  type Metrics,
-  type Series,
-  type Telemetry,
-} from '@tribune/platform';
+import type { MetricReading, Metrics } from '@tribune/platform';
+import { isAllowed, joinedName } from '../naming';
+import { pointsOf } from '../points';
+import { increaseOf, keyOf, type Series } from '../series';
+import type { Telemetry } from '../telemetry';
 
 export interface Measurement {
   /** With the prefix, and in gauges with the host. */

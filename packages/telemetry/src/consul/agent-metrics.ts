@@ -1,4 +1,4 @@
-import type { ConsulMetric } from './series';
+import type { ConsulMetric } from '../series';
 import { counter, gauge, NODE, of, sample, type Extra } from './row';
 
 const CLIENT: readonly ConsulMetric[] = [

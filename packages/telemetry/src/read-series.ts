@@ -1,6 +1,4 @@
-import type { Distribution } from '../metrics/distribution';
-import type { Metrics } from '../metrics/metrics';
-import type { MetricReading } from '../metrics/reading';
+import type { Distribution, MetricReading, Metrics } from '@tribune/platform';
 import type { Extrapolation } from './extrapolation';
 import { keyOf, type ConsulMetric, type Labels, type Level, type Sample, type Series } from './series';
 

@@ -1,4 +1,4 @@
-import type { ConsulMetric, Labels } from './series';
+import type { ConsulMetric, Labels } from '../series';
 import { counter, DATACENTER, gauge, of, sample } from './row';
 
 const RAFT: readonly ConsulMetric[] = [

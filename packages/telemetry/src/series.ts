@@ -1,4 +1,4 @@
-import { countOf, since, type Distribution } from '../metrics/distribution';
+import { countOf, since, type Distribution } from '@tribune/platform';
 
 export type Labels = Readonly<Record<string, string>>;
 

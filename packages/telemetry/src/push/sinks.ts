@@ -1,8 +1,9 @@
 import { createSocket, type Socket as UdpSocket } from 'node:dgram';
 import { lookup } from 'node:dns';
 import { connect, type Socket } from 'node:net';
-import type { HostPort } from '@tribune/config';
-import { UnixDatagram } from '../host/unix-datagram';
+import { UnixDatagram } from '@tribune/platform';
+
+export type HostPort = { readonly host: string; readonly port: number };
 
 /** Takes lines and never waits: what its receiver is too slow for is dropped. */
 export interface Sink {

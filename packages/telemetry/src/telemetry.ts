@@ -1,7 +1,5 @@
-import type { Clock, Timer } from '../clock/clock';
-import type { Startable } from '../lifecycle/startable';
-import type { Metrics } from '../metrics/metrics';
-import { CONSUL_METRICS } from './consul-metrics';
+import type { Clock, Metrics, Startable, Timer } from '@tribune/platform';
+import { CONSUL_METRICS } from './consul/consul-metrics';
 import { CONSUL_NAMING, named, type Naming } from './naming';
 import { exposition } from './exposition';
 import { Extrapolation } from './extrapolation';

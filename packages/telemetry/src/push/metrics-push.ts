@@ -1,16 +1,16 @@
-import type { HostPort, MetricsPushOptions } from '@tribune/config';
-import {
-  joinedName,
-  messageOf,
-  type Clock,
-  type Logger,
-  type Metrics,
-  type Startable,
-  type Telemetry,
-  type Timer,
-} from '@tribune/platform';
+import { messageOf, type Clock, type Logger, type Metrics, type Startable, type Timer } from '@tribune/platform';
+import { joinedName } from '../naming';
+import type { Telemetry } from '../telemetry';
 import { Measurements, type Measurement } from './measurements';
-import { TcpSink, UdpSink, UnixSink, type Outcome, type Sink } from './sinks';
+import { TcpSink, UdpSink, UnixSink, type HostPort, type Outcome, type Sink } from './sinks';
+
+/** Where metrics are sent to. */
+export interface MetricsPushOptions {
+  readonly statsd?: HostPort;
+  readonly statsite?: HostPort;
+  readonly dogstatsd?: HostPort | { readonly path: string };
+  readonly dogstatsdTags: readonly string[];
+}
 
 /** As statsd itself, which adds up counters for this time. */
 const INTERVAL_MS = 10_000;
