@@ -1,4 +1,4 @@
-import { TELEMETRY_DEFAULTS } from '@tribune/platform';
+import { TELEMETRY_DEFAULTS } from '@tribune/telemetry';
 import { AgentFixture } from './harness/agent-fixture';
 
 let agent: AgentFixture;

@@ -10,7 +10,6 @@ import type {
   OtherConnections,
   Random,
   Security,
-  Telemetry,
   TransportSecurity,
 } from '@tribune/platform';
 import type {
@@ -24,6 +23,7 @@ import type {
 } from '@tribune/protocol';
 import type { Permits, StoredAnswers, TenancySwitch } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
+import type { Telemetry } from '@tribune/telemetry';
 import type { AuditSink } from './calls/audit-log';
 import type { AgentControl, DnsRules, HttpAddress } from '../wiring/options';
 import type { Watches } from './watch/watches';

@@ -1,5 +1,5 @@
 import { patternOf, reaches } from '@tribune/http-api';
-import { CONSUL_METRICS } from '@tribune/platform';
+import { CONSUL_METRICS } from '@tribune/telemetry';
 
 test("every route that one of Consul's metrics selects is a route of the API", () => {
   const routes = Object.keys(reaches).map((name) => patternOf(name.split(' ')[1]));

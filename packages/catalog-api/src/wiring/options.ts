@@ -2,16 +2,15 @@ import type { ReplicationRule } from '@tribune/federation';
 import {
   CONSUL_VERSION,
   declareSize,
-  TELEMETRY_DEFAULTS,
   withinMemory,
   type AddressRules,
   type Rate,
   type Readiness,
   type Size,
-  type TelemetryOptions,
 } from '@tribune/platform';
 import type { Locality } from '@tribune/model';
 import type { ComponentStatus, ControlApi } from '@tribune/protocol';
+import { TELEMETRY_DEFAULTS, type TelemetryOptions } from '@tribune/telemetry';
 import type { UiOptions } from './ui-options';
 
 /** A TCP port (0: the system chooses) or a Unix socket. */

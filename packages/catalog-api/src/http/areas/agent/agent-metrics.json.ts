@@ -1,12 +1,5 @@
-import {
-  aggregateOf,
-  goTimestamp,
-  INTERVAL_MS,
-  type MetricReading,
-  type Metrics,
-  type Series,
-  type Telemetry,
-} from '@tribune/platform';
+import type { MetricReading, Metrics } from '@tribune/platform';
+import { aggregateOf, goTimestamp, INTERVAL_MS, type Series, type Telemetry } from '@tribune/telemetry';
 
 type Labels = MetricReading['values'][number]['labels'];
 type Entry = Readonly<Record<string, unknown>> & { readonly Name: string };

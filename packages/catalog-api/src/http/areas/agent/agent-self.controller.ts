@@ -1,8 +1,9 @@
 import { Controller, Inject } from '@nestjs/common';
 import { toRead } from '@tribune/acl';
-import { BUILD, jsonLine, textLine, type Clock, type LogSource, type Metrics, type Telemetry } from '@tribune/platform';
+import { BUILD, jsonLine, textLine, type Clock, type LogSource, type Metrics } from '@tribune/platform';
 import { badRequest, serverError } from '@tribune/platform/http-error';
 import type { AgentApi } from '@tribune/protocol';
+import type { Telemetry } from '@tribune/telemetry';
 import type { Call } from '../../call';
 import { bytes, empty, json, type Reply } from '../../reply';
 import { Serves } from '../../route';

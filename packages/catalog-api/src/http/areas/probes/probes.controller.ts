@@ -1,6 +1,7 @@
 import { Controller, Inject } from '@nestjs/common';
 import { toRead } from '@tribune/acl';
-import type { Metrics, Telemetry } from '@tribune/platform';
+import type { Metrics } from '@tribune/platform';
+import type { Telemetry } from '@tribune/telemetry';
 import { DEFAULT_NAME, inPartition } from '@tribune/tenancy';
 import type { Call } from '../../call';
 import { bytes, text, type Reply } from '../../reply';
