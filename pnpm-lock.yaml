@@ -219,6 +219,37 @@ importers:
         specifier: workspace:*
         version: link:../testkit
 
+  packages/automation:
+    dependencies:
+      '@tribune/catalog-api':
+        specifier: workspace:*
+        version: link:../catalog-api
+      '@tribune/config':
+        specifier: workspace:*
+        version: link:../config
+      '@tribune/http-api':
+        specifier: workspace:*
+        version: link:../http-api
+      '@tribune/model':
+        specifier: workspace:*
+        version: link:../model
+      '@tribune/platform':
+        specifier: workspace:*
+        version: link:../platform
+      '@tribune/protocol':
+        specifier: workspace:*
+        version: link:../protocol
+      '@tribune/tenancy':
+        specifier: workspace:*
+        version: link:../tenancy
+    devDependencies:
+      '@tribune/formats':
+        specifier: workspace:*
+        version: link:../formats
+      '@tribune/testkit':
+        specifier: workspace:*
+        version: link:../testkit
+
   packages/bench:
     devDependencies:
       '@grpc/grpc-js':
@@ -865,6 +896,9 @@ importers:
       '@tribune/authority':
         specifier: workspace:*
         version: link:../authority
+      '@tribune/automation':
+        specifier: workspace:*
+        version: link:../automation
       '@tribune/catalog-api':
         specifier: workspace:*
         version: link:../catalog-api

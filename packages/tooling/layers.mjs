@@ -6,7 +6,7 @@ export const LAYERS = {
     ['processes'],
     ['pieces'],
     ['node'],
-    ['access', 'enrolment', 'rehearsal', 'remote-exec', 'snapshots', 'watches', 'xds'],
+    ['access', 'enrolment', 'rehearsal', 'snapshots', 'xds'],
     ['composition'],
     ['channel'],
     ['options'],

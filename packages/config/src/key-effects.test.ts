@@ -34,7 +34,8 @@ function wordsIn(directory: string): readonly ReadonlySet<string>[] {
     .map((code) => new Set(code.match(/\w+/g)));
 }
 
-const files = [__dirname, join(__dirname, '../../launcher/src')].flatMap(wordsIn);
+const READERS = ['config', 'launcher', 'automation'];
+const files = READERS.flatMap((name) => wordsIn(join(__dirname, '../..', name, 'src')));
 const machine = testMachine('eth0 10.1.2.3/16');
 const load = (hcl: string) => loadConfig(parseFlags(['-dev', '-hcl', 'acl { enabled = true }', '-hcl', hcl]), machine);
 const { keys: _keys, ...defaults } = load('');

@@ -311,3 +311,4 @@ export type {
 export type { ChannelSettings } from './grpc/channel';
 export { listenAt } from './grpc/port-listeners';
 export { unreported } from './api/node';
+export { requestOwnApi, type ApiAddress } from './link/own-api';

@@ -1,3 +1,4 @@
+import { RemoteExec, WatchRunner } from '@tribune/automation';
 import { advertisedRpcHost, discoveryFindings, telemetryOptionsOf, type AgentConfig } from '@tribune/config';
 import { RESTART_TAG } from '@tribune/model';
 import {
@@ -19,10 +20,8 @@ import { ConditionalComponent } from '../components/conditional-component';
 import { InlineComponent } from '../components/component';
 import type { Component } from '../components/component';
 import { certificateMetric } from '../composition/certificate-metric';
-import { RemoteExec } from '../remote-exec/remote-exec';
 import type * as SnapshotModule from '../snapshots/snapshot-process';
 import { Supervisor } from '../supervisor/supervisor';
-import { WatchRunner } from '../watches/watch-runner';
 import type {
   AgentHooks,
   AgentPorts,

@@ -4,7 +4,8 @@ import type { AddressInfo } from 'node:net';
 import type { AgentConfig } from '@tribune/config';
 import { TestAuthority } from '@tribune/formats/testing';
 import { TransportSecurity } from '@tribune/platform';
-import { ownApi, requestOwnApi } from './own-api';
+import { requestOwnApi } from '@tribune/protocol';
+import { ownApi } from './own-api';
 
 const listening = { http: 0, https: 0, grpc: 0, dns: 0, serfLan: 0 };
 

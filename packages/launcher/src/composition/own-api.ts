@@ -1,17 +1,10 @@
-import type { ClientRequest, IncomingMessage } from 'node:http';
 import { connect } from 'node:net';
 import type { Duplex } from 'node:stream';
-import { connect as connectTls, type ConnectionOptions } from 'node:tls';
+import { connect as connectTls } from 'node:tls';
 import type { AgentConfig, ListenAddress } from '@tribune/config';
 import { splice, type Security } from '@tribune/platform';
-import { sendRequest, type Asked, type RequestBody } from '@tribune/platform/http';
+import type { ApiAddress } from '@tribune/protocol';
 import type { Listening } from './composition';
-
-/** Where this process reaches the agent's own HTTP API. */
-export type ApiAddress = ({ readonly socketPath: string } | { readonly host: string; readonly port: number }) & {
-  /** Undefined: without TLS. */
-  readonly tls?: ConnectionOptions;
-};
 
 /** HTTP, or HTTPS if that is all there is. */
 export function ownApi(
@@ -37,13 +30,4 @@ function reached(address: ListenAddress | undefined, port: number): ApiAddress {
 export function passToOwnApi({ tls, ...address }: ApiAddress, connection: Duplex): void {
   const target = 'socketPath' in address ? { path: address.socketPath } : address;
   splice(connection, tls ? connectTls({ ...target, ...tls }) : connect(target));
-}
-
-export function requestOwnApi(
-  { tls, ...address }: ApiAddress,
-  options: Asked,
-  body: RequestBody | undefined,
-  respond: (response: IncomingMessage) => void,
-): ClientRequest {
-  return sendRequest({ ...address, ...options, ...tls, protocol: tls ? 'https:' : 'http:' }, body, respond);
 }

@@ -14,7 +14,7 @@ import {
   type Readiness,
   type Timer,
 } from '@tribune/platform';
-import { requestOwnApi, type ApiAddress } from '../composition/own-api';
+import { requestOwnApi, type ApiAddress } from '@tribune/protocol';
 import type { Component } from '../components/component';
 import { ProcessComponent } from '../components/process-component';
 import { SecretHolder } from '../components/secret-holder';

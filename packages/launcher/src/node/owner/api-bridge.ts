@@ -3,9 +3,8 @@ import { rmSync } from 'node:fs';
 import { createServer, type Server } from 'node:net';
 import { splice, type Startable } from '@tribune/platform';
 import { localSocket } from '@tribune/platform/system';
-import type { ChannelSettings } from '@tribune/protocol';
+import type { ApiAddress, ChannelSettings } from '@tribune/protocol';
 import { connectNodeHttp } from '@tribune/protocol/node';
-import type { ApiAddress } from '../../composition/own-api';
 import { makeSocketFolder } from '../../host/temporary-folder';
 
 /** A private socket beside the owner that leads to the HTTP API of its `catalog-api`, over the protected port between them. */

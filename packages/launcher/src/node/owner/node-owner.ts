@@ -1,11 +1,10 @@
 import { isRepeated, PIECES, type PieceName } from '@tribune/config';
 import { serverOf } from '@tribune/model';
 import { Changes, holdsWithin, every, splitHostPort, type Timer, type IssuedCertificate } from '@tribune/platform';
-import type { AgentTokenName, ComponentHello, ComponentStatus } from '@tribune/protocol';
+import type { AgentTokenName, ApiAddress, ComponentHello, ComponentStatus } from '@tribune/protocol';
 import { REPORT_INTERVAL_MS, serveAttachments, serveNodeStatus } from '@tribune/protocol/node';
 import { InlineComponent } from '../../components/component';
 import type { Ownership } from '../../composition/node-link';
-import type { ApiAddress } from '../../composition/own-api';
 import { settingsAt, withPiecesToken } from '../../composition/piece-channel';
 import { TagSync, withOwnersTags, type Tags } from '../announced-tags';
 import { reachedAt, routesTo } from '../component-status';

@@ -2,7 +2,7 @@ import type { WatchPlan } from '@tribune/config';
 import { messageOf, sleep, type Clock, type Logger, type Startable } from '@tribune/platform';
 import { parseWholeJson, printJson, type JsonValue } from '@tribune/http-api/exact-json';
 import { watchedValue } from '@tribune/model/watched-value';
-import { requestOwnApi, type ApiAddress } from '../composition/own-api';
+import { requestOwnApi, type ApiAddress } from '@tribune/protocol';
 import { callHandler, HandlerNotReached } from './handlers';
 
 export interface WatchCollaborators {

@@ -1,8 +1,13 @@
 import type * as CatalogApiModule from '@tribune/catalog-api';
 import { messageOf, type Clock, type Logger, type Startable } from '@tribune/platform';
-import { followMembership, type AgentApi, type MembershipApi, type UserEvent } from '@tribune/protocol';
+import {
+  followMembership,
+  type AgentApi,
+  type ApiAddress,
+  type MembershipApi,
+  type UserEvent,
+} from '@tribune/protocol';
 import { parseJobSpec, runJob, type JobSpec } from './job';
-import type { ApiAddress } from '../composition/own-api';
 import { JobStore } from './job-store';
 
 export interface RemoteExecCollaborators {

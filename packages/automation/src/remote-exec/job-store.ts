@@ -1,7 +1,7 @@
 import type { ApiPath } from '@tribune/http-api';
+import { requestOwnApi, type ApiAddress } from '@tribune/protocol';
 import { DEFAULT_NAME } from '@tribune/tenancy';
 import { posix } from 'node:path';
-import { requestOwnApi, type ApiAddress } from '../composition/own-api';
 
 interface Response {
   readonly status: number;

@@ -1,0 +1,2 @@
+export { RemoteExec } from './remote-exec/remote-exec';
+export { WatchRunner } from './watches/watch-runner';
