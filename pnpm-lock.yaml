@@ -106,6 +106,9 @@ importers:
       '@grpc/proto-loader':
         specifier: 0.8.1
         version: 0.8.1
+      '@tribune/authority':
+        specifier: workspace:*
+        version: link:../authority
       '@tribune/cli':
         specifier: workspace:*
         version: link:../cli
@@ -121,6 +124,9 @@ importers:
       '@tribune/consul-rpc':
         specifier: workspace:*
         version: link:../consul-rpc
+      '@tribune/enrolment':
+        specifier: workspace:*
+        version: link:../enrolment
       '@tribune/formats':
         specifier: workspace:*
         version: link:../formats
@@ -418,6 +424,9 @@ importers:
       '@tribune/acl':
         specifier: workspace:*
         version: link:../acl
+      '@tribune/authority':
+        specifier: workspace:*
+        version: link:../authority
       '@tribune/catalog-api':
         specifier: workspace:*
         version: link:../catalog-api
@@ -433,6 +442,9 @@ importers:
       '@tribune/consul-data':
         specifier: workspace:*
         version: link:../consul-data
+      '@tribune/enrolment':
+        specifier: workspace:*
+        version: link:../enrolment
       '@tribune/formats':
         specifier: workspace:*
         version: link:../formats
@@ -608,6 +620,10 @@ importers:
       '@tribune/tenancy':
         specifier: workspace:*
         version: link:../tenancy
+    devDependencies:
+      '@tribune/testkit':
+        specifier: workspace:*
+        version: link:../testkit
 
   packages/config-entry:
     dependencies:
@@ -745,6 +761,52 @@ importers:
       dns-packet:
         specifier: 5.6.1
         version: 5.6.1
+
+  packages/enrolment:
+    dependencies:
+      '@tribune/acl':
+        specifier: workspace:*
+        version: link:../acl
+      '@tribune/authority':
+        specifier: workspace:*
+        version: link:../authority
+      '@tribune/catalog-api':
+        specifier: workspace:*
+        version: link:../catalog-api
+      '@tribune/config':
+        specifier: workspace:*
+        version: link:../config
+      '@tribune/formats':
+        specifier: workspace:*
+        version: link:../formats
+      '@tribune/gossip':
+        specifier: workspace:*
+        version: link:../gossip
+      '@tribune/model':
+        specifier: workspace:*
+        version: link:../model
+      '@tribune/pipeline':
+        specifier: workspace:*
+        version: link:../pipeline
+      '@tribune/platform':
+        specifier: workspace:*
+        version: link:../platform
+      '@tribune/protocol':
+        specifier: workspace:*
+        version: link:../protocol
+      '@tribune/raft-core':
+        specifier: workspace:*
+        version: link:../raft-core
+      '@tribune/state-store':
+        specifier: workspace:*
+        version: link:../state-store
+      '@tribune/tenancy':
+        specifier: workspace:*
+        version: link:../tenancy
+    devDependencies:
+      '@tribune/testkit':
+        specifier: workspace:*
+        version: link:../testkit
 
   packages/federation:
     dependencies:
@@ -923,6 +985,9 @@ importers:
       '@tribune/dns-gateway':
         specifier: workspace:*
         version: link:../dns-gateway
+      '@tribune/enrolment':
+        specifier: workspace:*
+        version: link:../enrolment
       '@tribune/federation':
         specifier: workspace:*
         version: link:../federation
@@ -1305,6 +1370,9 @@ importers:
       '@tribune/acl':
         specifier: workspace:*
         version: link:../acl
+      '@tribune/authority':
+        specifier: workspace:*
+        version: link:../authority
       '@tribune/cli':
         specifier: workspace:*
         version: link:../cli

@@ -6,7 +6,7 @@ export const LAYERS = {
     ['processes'],
     ['pieces'],
     ['node'],
-    ['access', 'enrolment', 'rehearsal', 'snapshots', 'xds'],
+    ['access', 'rehearsal', 'snapshots', 'xds'],
     ['composition'],
     ['channel'],
     ['options'],

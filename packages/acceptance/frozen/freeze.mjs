@@ -113,7 +113,7 @@ async function expectations(/** @type {Record<string, Agent>} */ { server, secon
 
 /** Gives a server the CA of a new cluster, with the code of that build. @type {(build: string, server: Agent) => Promise<void>} */
 async function installCa(build, { folder }) {
-  const { newClusterCa, writeClusterCa } = await import(join(build, 'packages/launcher/dist/cluster-ca.js'));
+  const { newClusterCa, writeClusterCa } = await import(join(build, 'packages/authority/dist/cluster/index.js'));
   const { systemClock: clock, systemRandom: random } = await import(join(build, 'packages/platform/dist/index.js'));
   mkdirSync(join(folder, 'data'));
   writeClusterCa(join(folder, 'data'), await newClusterCa('', { clock, random }));

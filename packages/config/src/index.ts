@@ -5,7 +5,7 @@
 export type { AccessControlConfig, AgentConfig, HostPort, JoinPlan, ListenAddress } from './agent-config';
 export { parseHostPort } from './build/addresses';
 export { debugConfigOf } from './debug-config';
-export { cloud, discoveryFindings, isDiscoveryQuery, shownEntry } from './discovery-query';
+export { discoveryFindings, isDiscoveryQuery, shownEntry } from './discovery-query';
 export { gossipTags } from './gossip-tags';
 export { grpcPortsOf } from './grpc-ports';
 export { loadConfig, logSettingsOf } from './load-config';
@@ -31,3 +31,4 @@ export { telemetryOptionsOf } from './telemetry-settings';
 export { readWatchPlan, type WatchHandler, type WatchPlan } from './watch-plan';
 export { storedServiceOf } from './schema/discovery';
 export { sizeLimitProblems, sizeLimitsOf } from './size-limits';
+export { discoverAddresses, DiscoveredList } from './discovery';

@@ -1,5 +1,6 @@
 import { RemoteExec, WatchRunner } from '@tribune/automation';
 import { advertisedRpcHost, discoveryFindings, telemetryOptionsOf, type AgentConfig } from '@tribune/config';
+import { issuedCertificate, type ReceivedConfig } from '@tribune/enrolment/agent';
 import { RESTART_TAG } from '@tribune/model';
 import {
   hostMetrics,
@@ -33,8 +34,6 @@ import type {
   ReloadStep,
 } from '../composition/composition';
 import type { AgentIdentity } from '../options/identity';
-import type { ReceivedConfig } from '../options/received-config';
-import { issuedCertificate } from '../enrolment/issued-certificate';
 import { ExpiryWarnings } from './expiry-warnings';
 import { joinPool, rejoinPool } from './join';
 import { Reloader } from './reloader';

@@ -1,8 +1,7 @@
-import { isDiscoveryQuery, parseHostPort, type HostPort, type JoinPlan } from '@tribune/config';
+import { discoverAddresses, isDiscoveryQuery, parseHostPort, type HostPort, type JoinPlan } from '@tribune/config';
 import { serverOf, type Member } from '@tribune/model';
 import { messageOf, sleep, type Clock, type Logger, type Random } from '@tribune/platform';
 import type { MembershipApi, Pool } from '@tribune/protocol';
-import { discoverAddresses } from '../host/discovery';
 
 export interface JoinCollaborators {
   readonly membership: Pick<MembershipApi, 'join'>;

@@ -1,10 +1,10 @@
 import { loadConfig, parseFlags, type AgentConfig, type Flags } from '@tribune/config';
+import { receiveConfig, type ReceivedConfig } from '@tribune/enrolment/agent';
 import type { AclMode } from '@tribune/model';
 import { every, foregroundClock, systemClock, systemRandom } from '@tribune/platform';
 import { withAclMode } from '../access/cluster-acl-mode';
 import { withPeeringPort } from '../host/peering-port';
 import { reportFailedStart } from './failed-start';
-import type { ReceivedConfig } from '../options/received-config';
 import { openLog } from '../host/log-output';
 import { protectConfiguration } from '../host/private-paths';
 import { awaitServers, SystemdSockets, systemdWatchdog } from '../host/systemd';
@@ -67,7 +67,6 @@ function runInDefault(given: Flags, partition: string, server: string, received?
 async function fromServers(config: AgentConfig): Promise<ReceivedConfig> {
   const logger = openLog(config.log, process.stdout).child('auto-config');
   const ports = { clock: systemClock, random: systemRandom, logger };
-  const { receiveConfig } = require('../enrolment/auto-config') as typeof import('../enrolment/auto-config');
   // The agent's own timers do not keep the process alive.
   const alive = every(foregroundClock, 60_000, () => undefined);
   const watchdog = systemdWatchdog(process.env, systemClock, logger);

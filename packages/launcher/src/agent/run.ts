@@ -1,5 +1,6 @@
 import { rmSync, writeFileSync } from 'node:fs';
 import { loadConfig, takenOver, type AgentConfig, type Flags } from '@tribune/config';
+import type { ReceivedConfig } from '@tribune/enrolment/agent';
 import { StrongerAclMode, type AclMode } from '@tribune/model';
 import {
   AdminServer,
@@ -28,7 +29,6 @@ import { TenancyOffError } from '../composition/tenancy-off';
 import { clientSockets } from '../host/client-sockets';
 import { ConfigWatcher } from '../host/config-watcher';
 import { openDataFolder } from '../host/data-folder';
-import type { ReceivedConfig } from '../options/received-config';
 import { hostWarnings, ownerWarnings } from '../host/host-warnings';
 import type { HeapOptions } from '../host/heap-size';
 import { LastSeen } from '../host/last-seen';

@@ -1,9 +1,9 @@
 import type { Spent } from '@tribune/client-limits';
 import type { AgentConfig } from '@tribune/config';
+import type { ReceivedConfig } from '@tribune/enrolment/agent';
 import type { AclMode } from '@tribune/model';
 import type { BoundSocket, LogLevel, LogRecord, MetricReading, Readiness } from '@tribune/platform';
 import type { Interval } from '@tribune/telemetry';
-import type { ReceivedConfig } from '../options/received-config';
 import type { AgentIdentity } from '../options/identity';
 
 /** What a program of a family is to run. */

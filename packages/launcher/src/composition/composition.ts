@@ -4,6 +4,7 @@ import type { AgentControl } from '@tribune/catalog-api';
 import type { ClientLimits } from '@tribune/client-limits';
 import type { AgentConfig, PieceName } from '@tribune/config';
 import type { QueryLimit } from '@tribune/dns-gateway';
+import type { ReceivedConfig } from '@tribune/enrolment/agent';
 import type { GatewayRoutes } from '@tribune/federation';
 import type { BoundSocket, Clock, LogSource, Metrics, Random, SocketName } from '@tribune/platform';
 import type {
@@ -22,7 +23,6 @@ import type { Permits, StoredAnswers, TenancySwitch } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
 import type { Telemetry } from '@tribune/telemetry';
 import type { FamilyHead } from '../channel/family-head';
-import type { ReceivedConfig } from '../options/received-config';
 import type { Step } from '../supervisor/supervisor';
 import type { AgentTokenStore } from './agent-token-store';
 import type { AgentIdentity } from '../options/identity';

@@ -1,5 +1,6 @@
 import type { AuditSink, BootstrapReset } from '@tribune/catalog-api';
 import type { AgentConfig, PieceName } from '@tribune/config';
+import { savedClusters } from '@tribune/enrolment/agent';
 import { LEVEL, levelOf, levelTags, type Member } from '@tribune/model';
 import { BUILD, DiskFiles, joinHostPort, type Readiness, type StateFiles } from '@tribune/platform';
 import type { AgentTokenName, ApiAddress, ComponentStatus, ControlApi } from '@tribune/protocol';
@@ -10,7 +11,6 @@ import type { NodeLink } from '../composition/node-link';
 import { ownApi } from '../composition/own-api';
 import type { AgentSecurity } from '../composition/security';
 import { auditFiles } from '../host/audit-files';
-import { savedClusters } from '../host/cluster-file';
 import type { AgentIdentity } from '../options/identity';
 import { componentMetric, statusesOf, type ProgramStatus } from './component-status';
 

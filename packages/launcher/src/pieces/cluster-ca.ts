@@ -1,8 +1,8 @@
+import { CaKeeper, HeldCa } from '@tribune/enrolment/cluster-ca';
 import type { RaftServer } from '@tribune/raft-core';
 import { InlineComponent, type Component } from '../components/component';
 import type { CompositionInput } from '../composition/composition';
-import { CaKeeper } from '../enrolment/ca-keeper';
-import { HeldCa } from '../enrolment/held-ca';
+import { primaryGossipKey } from '../host/installed-key';
 
 export interface ClusterCaPart {
   readonly held: HeldCa;
@@ -13,7 +13,7 @@ export interface ClusterCaPart {
 
 /** A server's part in a cluster with `cluster_ca`. */
 export function clusterCaPart({ config, ports, security }: CompositionInput, server: RaftServer): ClusterCaPart {
-  const own = { ...ports, logger: ports.logger.child('tls') };
+  const own = { ...ports, logger: ports.logger.child('tls'), primaryGossipKey: () => primaryGossipKey(config) };
   const held = new HeldCa(config, { ...own, use: (issued) => security.useIssued(issued) });
   const { view, state } = server;
   return {

@@ -6,6 +6,7 @@ import {
   TokenResolver,
   withRecoveryToken,
 } from '@tribune/acl';
+import { trustIssued } from '@tribune/enrolment/trust';
 import {
   addRelay,
   connectAgent,
@@ -38,7 +39,6 @@ import { ServerAclMode } from '../access/cluster-acl-mode';
 import { heldAccess } from '../access/held-access';
 import type * as TokenFinderModule from '../access/token-finder';
 import { InlineComponent } from '../components/component';
-import { trustIssued } from '../enrolment/trust-issued';
 import { settingsAt, withPiecesToken } from '../composition/piece-channel';
 import { channelTo, heldDuringReplacement, waitingFor } from './piece-routes';
 import { xdsElsewhere } from './xds-elsewhere';

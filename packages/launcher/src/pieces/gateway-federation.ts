@@ -1,5 +1,5 @@
 import type { Socket } from 'node:net';
-import { parseHostPort } from '@tribune/config';
+import { DiscoveredList, parseHostPort } from '@tribune/config';
 import { GatewayDialer, GatewayRoutes } from '@tribune/federation';
 import type { FarConnection } from '@tribune/gossip';
 import { GOSSIP_PROTOCOLS } from '@tribune/model';
@@ -7,7 +7,6 @@ import { joinHostPort } from '@tribune/platform';
 import type { GrpcServer } from '@tribune/protocol';
 import type { ReadTables } from '@tribune/state-store';
 import type { CompositionInput } from '../composition/composition';
-import { DiscoveredList } from '../host/discovery';
 import { dnsOptionsOf } from '../options/dns-options';
 
 export interface GatewayFederationPart {

@@ -2,6 +2,15 @@ import { serverSecret, withRecoveryToken, type AccessControl } from '@tribune/ac
 import { fairnessOf } from '@tribune/client-limits';
 import { ownRpcAddress } from '@tribune/config';
 import type { ConsulFollower } from '@tribune/consul-rpc/follower';
+import {
+  enrolmentOf,
+  Founder,
+  readFounding,
+  serverCertificate,
+  trustIssued,
+  withFounding,
+  type Enrolment,
+} from '@tribune/enrolment/server';
 import { defaultIntentionOf, isAllowedByDefault } from '@tribune/model';
 import { createRaftServer, type Predecessor, type RaftServer } from '@tribune/raft-core';
 import { TokenUseReport } from '@tribune/replica';
@@ -16,10 +25,6 @@ import { gossipKeysOf } from './gossip-keys';
 import { raftOptionsOf } from '../options/raft-options';
 import { heldAccess } from '../access/held-access';
 import { InlineComponent } from '../components/component';
-import { Founder, readFounding, withFounding } from '../enrolment/founding';
-import { enrolmentOf, type Enrolment } from '../enrolment/serve-enrolment';
-import { serverCertificate } from '../enrolment/server-certificate';
-import { trustIssued } from '../enrolment/trust-issued';
 import { LeaderlessDrain } from '../xds/leaderless-drain';
 import { OwnXds } from '../xds/own-xds';
 import type { CatalogPiece, GossipPiece, StatePiece } from './piece';

@@ -1,3 +1,4 @@
+import { saveClusters } from '@tribune/enrolment/agent';
 import type { Startable } from '@tribune/platform';
 import {
   connectAnsweringServers,
@@ -13,7 +14,6 @@ import { AgentFeed } from '../access/agent-feed';
 import { agentAccess } from '../access/agent-access';
 import { DenialReports } from '../access/denial-reports';
 import { dnsTokenOf } from '../composition/agent-token-store';
-import { saveClusters } from '../host/cluster-file';
 import { pingSlackOf } from '../options/ping-slack';
 import { storedAnswersOptionsOf } from '../options/stored-answers-options';
 import type { CompositionInput } from '../composition/composition';

@@ -1,7 +1,7 @@
 import type { AgentConfig } from '@tribune/config';
+import { internalRpcFiles } from '@tribune/enrolment/server';
 import { defaultIntentionOf } from '@tribune/model';
 import { dnsOptionsOf } from '../options/dns-options';
-import { internalRpcFiles } from '../options/server-key-pair';
 
 type Flags = Readonly<Record<string, string | number | boolean>>;
 const argumentsOf = (flags: Flags): string[] => Object.entries(flags).map(([name, value]) => `--${name}=${value}`);

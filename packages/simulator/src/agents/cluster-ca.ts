@@ -1,5 +1,5 @@
-import { dirname, join } from 'node:path';
-import type * as Authority from '@tribune/launcher/cluster-ca';
+import { join } from 'node:path';
+import type * as Authority from '@tribune/authority/cluster';
 import { CLUSTER_CA_FILE, trustedCertificates, type ClusterCa } from '@tribune/model';
 import type * as Platform from '@tribune/platform';
 import type { File } from '../machine/disk';
@@ -7,7 +7,7 @@ import type { SimProcess } from '../machine/process';
 import type { SimAgent } from './agent';
 import { DATA_DIR } from './settings';
 
-const AUTHORITY = join(dirname(require.resolve('@tribune/launcher')), 'cluster-ca.js');
+const AUTHORITY = require.resolve('@tribune/authority/cluster');
 
 /** The TLS settings that `tribune cluster init` and `join` write. */
 export const clusterCaSettingsOf = (isServer: boolean): object => ({

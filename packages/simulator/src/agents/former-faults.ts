@@ -7,7 +7,7 @@ import { VARIED_FAULTS } from './variation/former-faults';
 
 const PACKAGES = resolve(__dirname, '../../..');
 
-const RENEWAL = 'launcher/dist/enrolment/certificate-renewal.js';
+const RENEWAL = 'enrolment/dist/agent/certificate-renewal.js';
 const DUTIES = 'raft-core/dist/leader-duties';
 const neverRenewsWhenRefused = [RENEWAL, 'wasRefused() {', 'wasRefused() { return;'] as const;
 

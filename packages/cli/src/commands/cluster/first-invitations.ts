@@ -1,6 +1,6 @@
 import { DEFAULT_INVITATION_MS, newInvitation, printInvitation, SECRET_BYTES } from '@tribune/acl';
+import { pinOf } from '@tribune/authority/cluster';
 import { advertisedRpcHost, type AgentConfig } from '@tribune/config';
-import { pinOf } from '@tribune/launcher/cluster-ca';
 import type { ClusterCa, Invitation, InvitedRole } from '@tribune/model';
 import { joinHostPort, systemClock, systemRandom } from '@tribune/platform';
 

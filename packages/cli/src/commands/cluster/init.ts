@@ -1,6 +1,6 @@
 import { lstatSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { newClusterCa } from '@tribune/launcher/cluster-ca';
+import { newClusterCa } from '@tribune/authority/cluster';
 import { trustedCertificates, type Welcome } from '@tribune/model';
 import { systemClock, systemRandom } from '@tribune/platform';
 import { protectDirectory } from '@tribune/platform/system';

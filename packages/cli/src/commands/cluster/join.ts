@@ -1,7 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { secretName, type InvitationText } from '@tribune/acl';
-import { askToJoin, pinOf, type Applicant, type JoinAnswer } from '@tribune/launcher/cluster-ca';
+import { pinOf } from '@tribune/authority/cluster';
+import { askToJoin, type Applicant, type JoinAnswer } from '@tribune/enrolment/join';
 import { CLUSTER_CA_FILE, type Welcome } from '@tribune/model';
 import { certificatesIn, foregroundClock, sleep, systemRandom } from '@tribune/platform';
 import { CommandError, expectArguments, withContext } from '../../errors/command-error';

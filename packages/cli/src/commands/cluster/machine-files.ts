@@ -12,7 +12,7 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { pipeline } from 'node:stream/promises';
-import { writeClusterCa, writeTrustedCertificates } from '@tribune/launcher/cluster-ca';
+import { writeClusterCa, writeTrustedCertificates } from '@tribune/authority/cluster';
 import { FOUNDING_FILE, FOUNDING_SNAPSHOT_FILE, type ClusterCa, type Founding } from '@tribune/model';
 import { makeFolder, replacePrivateFile } from '@tribune/platform';
 import { protectDirectory, renameFileSync, syncDirectory } from '@tribune/platform/system';

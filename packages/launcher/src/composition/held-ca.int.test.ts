@@ -12,12 +12,12 @@ import {
   writeClusterCa,
 } from '@tribune/authority/cluster';
 import { loadConfig, parseFlags } from '@tribune/config';
+import { HeldCa } from '@tribune/enrolment/cluster-ca';
 import { newPrivateKey, publicKeyOf } from '@tribune/formats/x509';
 import { certificatesIn, leadsTo, Metrics, silentLogger, systemRandom as random } from '@tribune/platform';
 import { SimClock } from '@tribune/testkit';
-import { AgentSecurity } from '../composition/security';
-import { certificateMetric } from '../composition/certificate-metric';
-import { HeldCa } from './held-ca';
+import { certificateMetric } from './certificate-metric';
+import { AgentSecurity } from './security';
 
 const machine = { hostName: () => 's1', interfaces: () => [] };
 let folder, clock, ca, held;

@@ -5,13 +5,13 @@ import { CLUSTER_CA, CLUSTER_CA_LEVEL, clusterCaIn, LEVEL_SETTING, type ClusterC
 import { every, messageOf, type Clock, type Logger, type Startable, type Timer } from '@tribune/platform';
 import { ownChange, type StateApi } from '@tribune/protocol';
 import { encodeCommand, settingWatch, type View } from '@tribune/state-store';
-import { primaryGossipKey } from '../host/installed-key';
 import type { HeldCa } from './held-ca';
 
 export interface CaKeeperCollaborators {
   readonly held: Pick<HeldCa, 'latest' | 'adopt'>;
   readonly view: View;
   readonly state: Pick<StateApi, 'propose' | 'status'>;
+  readonly primaryGossipKey: () => string | undefined;
   readonly clock: Clock;
   readonly logger: Logger;
 }
@@ -72,11 +72,11 @@ export class CaKeeper implements Startable {
 
   /** A secondary datacenter gets its changes from the primary. */
   private wanted(): ClusterCa {
-    const { held, view, clock } = this.collaborators;
+    const { held, view, clock, primaryGossipKey } = this.collaborators;
     held.adopt(clusterCaIn(view.tables));
     const { latest } = held;
     if (this.config.primaryDatacenter !== this.config.datacenter) return latest;
-    const gossipKey = primaryGossipKey(this.config) ?? latest.gossipKey;
+    const gossipKey = primaryGossipKey() ?? latest.gossipKey;
     return gossipKey === latest.gossipKey ? latest : { ...latest, gossipKey, version: nextVersion(latest, clock) };
   }
 }

@@ -2,13 +2,17 @@ import { storedRoots } from '@tribune/authority';
 import type { AgentConfig } from '@tribune/config';
 import type { CertificateRoot } from '@tribune/model';
 import type { View } from '@tribune/state-store';
-import type { AgentSecurity } from '../composition/security';
+
+interface Trust {
+  trust(authorities: readonly string[]): void;
+  closeUntrusted(): void;
+}
 
 export const issuesCertificates = ({ autoEncrypt, autoConfig }: AgentConfig): boolean =>
   autoEncrypt.allowTls || autoConfig.authorization !== undefined;
 
 /** Agents with certificates of the service mesh can connect as soon as its authority exists, and lose their connections with its root. */
-export function trustIssued(config: AgentConfig, view: View, security: AgentSecurity): () => void {
+export function trustIssued(config: AgentConfig, view: View, security: Trust): () => void {
   if (!issuesCertificates(config) || config.keys.cluster_ca) return () => undefined;
   let known: readonly CertificateRoot[] = [];
   const update = (): void => {

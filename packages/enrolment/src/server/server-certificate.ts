@@ -3,7 +3,7 @@ import type { AgentConfig } from '@tribune/config';
 import { CERTIFICATE_ROOT } from '@tribune/model';
 import { sleep, type Clock, type IssuedCertificate, type Logger, type Random, type Startable } from '@tribune/platform';
 import type { View } from '@tribune/state-store';
-import { CertificateRenewal } from './certificate-renewal';
+import { CertificateRenewal } from '../agent/certificate-renewal';
 import { rootsOf } from './trust-issued';
 
 export interface ServerCertificateCollaborators {

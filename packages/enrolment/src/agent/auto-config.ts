@@ -1,10 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { parseHostPort, type AgentConfig } from '@tribune/config';
+import { discoverAddresses, parseHostPort, type AgentConfig } from '@tribune/config';
 import { exactText } from '@tribune/formats/file-text';
 import { fileErrorText, joinHostPort, type Logger, makeFolder, replacePrivateFile } from '@tribune/platform';
-import { discoverAddresses } from '../host/discovery';
-import type { ReceivedConfig } from '../options/received-config';
+import type { ReceivedConfig } from './received-config';
 import { CertificateRequests, expiryMs, type RequestCollaborators } from './certificate-requests';
 
 /** Consul's file. */

@@ -1,10 +1,9 @@
-import { parseHostPort, type AgentConfig } from '@tribune/config';
+import { discoverAddresses, parseHostPort, type AgentConfig } from '@tribune/config';
 import { joinHostPort, messageOf, type IssuedCertificate, type Logger } from '@tribune/platform';
 import { serverOf } from '@tribune/model';
 import type { CertificateRequest, EnrolmentApi, EnrolmentCertificate, MembershipApi } from '@tribune/protocol';
-import { savedClusters } from '../host/cluster-file';
-import { discoverAddresses } from '../host/discovery';
-import type { ReceivedConfig } from '../options/received-config';
+import { savedClusters } from './cluster-file';
+import type { ReceivedConfig } from './received-config';
 import { introToken, keepReceived } from './auto-config';
 import { CertificateRenewal } from './certificate-renewal';
 import { CertificateRequests, type RequestCollaborators } from './certificate-requests';

@@ -1,5 +1,5 @@
-import { cloud, isDiscoveryQuery, shownEntry } from '@tribune/config';
 import { messageOf, type Clock, type Logger } from '@tribune/platform';
+import { cloud, isDiscoveryQuery, shownEntry } from './discovery-query';
 
 export interface Discovered {
   readonly addresses: readonly string[];

@@ -16,8 +16,8 @@ import {
 } from '@tribune/platform';
 import type { CertificateRequest, EnrolmentCertificate } from '@tribune/protocol';
 import { inPartition, tenant } from '@tribune/tenancy';
-import { SERVER_KEY_PAIR_FILE } from '../options/server-key-pair';
-import { CertificateRenewal } from './certificate-renewal';
+import { SERVER_KEY_PAIR_FILE } from '../server/server-key-pair';
+import { CertificateRenewal } from '../agent/certificate-renewal';
 
 export interface HeldCaCollaborators {
   readonly clock: Clock;

@@ -6,7 +6,7 @@ import type { Security } from '@tribune/platform';
 import { permissionDenied, type CertificateRequest, type EnrolmentCertificate } from '@tribune/protocol';
 import { partitionOf, type View } from '@tribune/state-store';
 import { DEFAULT_NAME, inPartition } from '@tribune/tenancy';
-import type { HeldCa } from './held-ca';
+import type { HeldCa } from '../cluster-ca/held-ca';
 import { rootsOf } from './trust-issued';
 
 export interface IssuerCollaborators {

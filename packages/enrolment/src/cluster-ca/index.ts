@@ -1,0 +1,2 @@
+export { HeldCa } from './held-ca';
+export { CaKeeper } from './ca-keeper';
