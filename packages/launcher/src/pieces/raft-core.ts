@@ -26,9 +26,8 @@ import { raftOptionsOf } from '../options/raft-options';
 import { heldAccess } from '../access/held-access';
 import { InlineComponent } from '../components/component';
 import { LeaderlessDrain } from '../xds/leaderless-drain';
-import { OwnXds } from '../xds/own-xds';
 import type { CatalogPiece, GossipPiece, StatePiece } from './piece';
-import type { Xds } from './xds-elsewhere';
+import { serverXds } from './server-xds';
 
 export interface RaftCoreNeeds {
   readonly gossip: GossipPiece;
@@ -89,11 +88,11 @@ export function raftCorePiece(input: CompositionInput, { gossip, federation, cat
       { nodeName: config.nodeName, datacenter: config.datacenter, dataPath: identity.dataPath },
       { ...ports, view, state, accept: (connection) => catalog().accept(connection) },
     );
-  const xds: Xds = new OwnXds(input, {
-    state: () => ownRpcAddress(config, server.rpcPort),
-    secret: () => serverSecret(server.view.tables) ?? '',
-    canCheckTokens: () => server.canCheckTokens,
-    data,
+  const xds = serverXds(input, {
+    ...data,
+    address: () => ownRpcAddress(config, server.rpcPort),
+    serviceToken: () => serverSecret(server.view.tables) ?? '',
+    hasCaughtUp: () => server.canCheckTokens,
   });
   const drain = new LeaderlessDrain({ ...ports, status: () => state.status(), logger: ports.logger.child('xds') });
   const discovery = xds.relay && drain.covering(xds.relay);

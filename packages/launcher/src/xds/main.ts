@@ -1,3 +1,4 @@
+import { instanceFilter } from '@tribune/catalog-api/instance-filter';
 import { readOptions } from '@tribune/formats/options';
 import { createLogger, runService, type OnShutdown } from '@tribune/platform';
 import { keepHeapSmall } from '../host/heap-size';
@@ -9,7 +10,7 @@ async function main(onShutdown: OnShutdown): Promise<void> {
   const flags = readOptions(commandLineSpecs);
   const line = readCommandLine(flags);
   const logger = createLogger({ level: line.logLevel, format: flags['log-json'] === 'true' ? 'json' : 'text' });
-  const xds = createXdsProcess(flags, line, logger);
+  const xds = createXdsProcess(flags, line, logger, instanceFilter);
   onShutdown(() => xds.stop());
   await xds.start();
   startedUp();

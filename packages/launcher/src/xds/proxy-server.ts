@@ -1,20 +1,22 @@
 import { DISCOVERY_SERVICE, openClient } from '@tribune/protocol';
-import type { Component } from '../components/component';
-import { OnDemandComponent } from '../components/on-demand-component';
 
 export type ProxyClient = ReturnType<typeof openClient>;
 
+/** A supervised part that starts with its first use. */
+export interface OnDemand {
+  readonly started: Promise<void>;
+  use(): void;
+  stop(): Promise<void>;
+}
+
 /** Answers proxies at a Unix socket. It starts with its first use. */
 export class ProxyServer {
-  readonly component: OnDemandComponent;
   private opened: ProxyClient | undefined;
 
   constructor(
-    component: Component,
+    readonly component: OnDemand,
     private readonly socket: () => string,
-  ) {
-    this.component = new OnDemandComponent(component);
-  }
+  ) {}
 
   /** Calls wait until it has started. */
   use(): ProxyClient {

@@ -1,6 +1,6 @@
 import type { LocalAccessControl } from '@tribune/acl';
-import { instanceFilter } from '@tribune/catalog-api/instance-filter';
 import { fairnessOf } from '@tribune/client-limits';
+import type { CheckServiceNode } from '@tribune/model';
 import { createPipeline } from '@tribune/pipeline';
 import type { Clock, LogSource, Metrics, Random } from '@tribune/platform';
 import {
@@ -47,6 +47,8 @@ export interface ProxyServicesCollaborators {
   readonly authority: AuthorityApi;
   /** For logins, and for questions to other datacenters. */
   readonly answering: AnsweringServers;
+  /** Compiles a filter of `/v1/health/service`. */
+  readonly instanceFilter: (expression: string, hasTenants: boolean) => (instance: CheckServiceNode) => boolean;
   /** With access control: a token with all permissions. */
   readonly serviceToken: () => string;
   /** Called with each connection of a proxy, and with its end. */
@@ -61,7 +63,7 @@ export function addProxyServices(
   options: ProxyServicesOptions,
   collaborators: ProxyServicesCollaborators,
 ): (call: TunnelCall) => TunnelStream {
-  const { answering, access, clock, random, state, view } = collaborators;
+  const { answering, access, clock, instanceFilter, random, state, view } = collaborators;
   const leaves = new LeafCertificates({
     clock,
     random,

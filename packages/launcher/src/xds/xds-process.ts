@@ -13,7 +13,7 @@ import { connectAnsweringServers, connectAuthority, connectState, GrpcServer } f
 import { createReplica, TokenUseReport } from '@tribune/replica';
 import { accessOptions } from './access-options';
 import type { CommandLine, Flags } from './command-line';
-import { addProxyServices } from './proxy-services';
+import { addProxyServices, type ProxyServicesCollaborators } from './proxy-services';
 import { serviceSecurity } from './service-security';
 import { tunnelServer } from './tunnel/tunnel-server';
 
@@ -23,7 +23,12 @@ export interface XdsProcess extends Startable {
 }
 
 /** Configures Envoy proxies from a copy of the state, in a process of its own: it takes no time from consensus and requests. */
-export function createXdsProcess(flags: Flags, line: CommandLine, logSource: LogSource): XdsProcess {
+export function createXdsProcess(
+  flags: Flags,
+  line: CommandLine,
+  logSource: LogSource,
+  instanceFilter: ProxyServicesCollaborators['instanceFilter'],
+): XdsProcess {
   const metrics = new Metrics();
   const ports = { clock: systemClock, random: systemRandom, logger: logSource, metrics };
   const security = serviceSecurity(flags, logSource);
@@ -49,7 +54,16 @@ export function createXdsProcess(flags: Flags, line: CommandLine, logSource: Log
       dnsRecursors: flags.recursors.split(',').filter((one) => one !== ''),
       isAllowedByDefault,
     },
-    { ...ports, view, access, state, authority, answering, serviceToken: () => rules?.serviceSecret ?? '' },
+    {
+      ...ports,
+      view,
+      access,
+      state,
+      authority,
+      answering,
+      instanceFilter,
+      serviceToken: () => rules?.serviceSecret ?? '',
+    },
   );
   const admin = new AdminServer(line.admin, { metrics, readiness: () => view.readiness() });
   const uses = new TokenUseReport({ access, view, state, clock: systemClock, node: '' });

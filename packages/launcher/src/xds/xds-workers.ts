@@ -1,42 +1,26 @@
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
-import type { AgentConfig } from '@tribune/config';
+import type { Clock } from '@tribune/platform';
 import { senderNode, type OfferedStream } from '@tribune/protocol';
-import type { View } from '@tribune/state-store';
-import type { CompositionInput } from '../composition/composition';
-import { DeferredComponent } from '../components/deferred-component';
-import { ProcessComponent } from '../components/process-component';
-import { SecretHolder } from '../components/secret-holder';
 import { envoyMethod } from './envoy-method';
 import { FairShare } from './fair-share';
-import { xdsArguments, xdsSettings } from './process-arguments';
-import { xdsEnvironment } from './process-environment';
-import { ProxyServer } from './proxy-server';
+import { ProxyServer, type OnDemand } from './proxy-server';
+import type { OwnServer } from './small-mesh';
 import { StreamBalance } from './stream-balance';
 import { RESOURCE_EXHAUSTED, TunnelClient } from './tunnel/tunnel-client';
 import { chosenWorker, workersMax } from './worker-choice';
 
 export interface WorkerOptions {
-  /** `host:port` of the state of this server. */
-  readonly state: () => string;
-  /** With access control: a token with all permissions. */
-  readonly secret: () => string;
-  /** Returns false until the server has caught up with a leader. */
-  readonly canCheckTokens: () => boolean;
+  /** Whether proxies above this server's share are asked to use another one. */
+  readonly balancesLoad: boolean;
   /** The path of a Unix socket in a private directory. */
   readonly socket: (name: string) => string;
-  readonly view: View;
-  readonly inForce: () => AgentConfig;
+  /** Has a process supervised that listens at these sockets. */
+  readonly inProcess: (name: string, sockets: Record<'grpc' | 'tunnel', () => string>) => OnDemand;
 }
 
 interface Worker {
-  readonly process: ProcessComponent;
   readonly server: ProxyServer;
   readonly tunnel: TunnelClient;
 }
-
-const BUNDLED = join(__dirname, 'xds.js');
-const PROGRAM = existsSync(BUNDLED) ? BUNDLED : join(__dirname, '../../dist/xds/main.js');
 
 /** `consul-dataplane` changes its server after this status, and so do client agents. */
 const MOVE = {
@@ -50,12 +34,10 @@ export class XdsWorkers {
   private readonly share: FairShare;
   private readonly balance: StreamBalance | undefined;
 
-  constructor(input: CompositionInput, options: WorkerOptions) {
-    const { config, ports } = input;
-    this.workers = Array.from({ length: workersMax() }, (_, place) => workerAt(place, input, options));
-    this.share = new FairShare(options.view, ports.clock);
-    if (config.keys.performance.enable_xds_load_balancing)
-      this.balance = new StreamBalance(this.share, { clock: ports.clock, logger: ports.logger.child('xds') });
+  constructor({ view, clock, logger }: OwnServer, options: WorkerOptions) {
+    this.workers = Array.from({ length: workersMax() }, (_, place) => workerAt(place, clock, options));
+    this.share = new FairShare(view, clock);
+    if (options.balancesLoad) this.balance = new StreamBalance(this.share, { clock, logger: logger.child('xds') });
   }
 
   /** The first one also answers all calls that are not streams of Envoy. */
@@ -78,42 +60,17 @@ export class XdsWorkers {
     });
   }
 
-  reloadCertificates(): void {
-    for (const { process } of this.workers) process.reloadCertificates();
-  }
-
   close(): void {
     this.balance?.close();
     for (const { server, tunnel } of this.workers) for (const part of [server, tunnel]) part.close();
   }
 }
 
-function workerAt(
-  place: number,
-  { config, ports }: CompositionInput,
-  { state, secret, canCheckTokens, socket, inForce }: WorkerOptions,
-): Worker {
+function workerAt(place: number, clock: Clock, { socket, inProcess }: WorkerOptions): Worker {
   const name = place === 0 ? 'xds' : `xds-${place + 1}`;
   const grpc = (): string => socket(name);
   const tunnel = (): string => socket(`tun-${place + 1}`);
-  const process = new ProcessComponent(
-    {
-      name,
-      main: PROGRAM,
-      args: () => xdsArguments(inForce(), state(), { grpc: grpc(), tunnel: tunnel() }),
-      listensAt: () => ({ path: grpc() }),
-      env: () => xdsEnvironment(config, secret()),
-    },
-    ports.clock,
-  );
-  // A restarted server has only an old state at first, which may also lack the worker's token.
-  const isMet = (): boolean => canCheckTokens() && (!config.accessControl.isEnabled || secret() !== '');
-  const deferred = new DeferredComponent(
-    new SecretHolder(process, secret, { ...ports, settings: () => xdsSettings(inForce()) }),
-    { description: 'this server has caught up with a leader', isMet },
-    ports,
-  );
-  return { process, server: new ProxyServer(deferred, grpc), tunnel: new TunnelClient(tunnel, ports.clock) };
+  return { server: new ProxyServer(inProcess(name, { grpc, tunnel }), grpc), tunnel: new TunnelClient(tunnel, clock) };
 }
 
 /** The worker refuses a request that cannot be read, and says why. */

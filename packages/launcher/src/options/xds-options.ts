@@ -1,10 +1,22 @@
 import type { AgentConfig } from '@tribune/config';
 import { internalRpcFiles } from '@tribune/enrolment/server';
-import { defaultIntentionOf } from '@tribune/model';
-import { dnsOptionsOf } from '../options/dns-options';
+import { defaultIntentionOf, isAllowedByDefault } from '@tribune/model';
+import { childEnvironment } from '../host/child-environment';
+import type { ProxyServicesOptions } from '../xds/proxy-services';
+import { dnsOptionsOf } from './dns-options';
 
 type Flags = Readonly<Record<string, string | number | boolean>>;
 const argumentsOf = (flags: Flags): string[] => Object.entries(flags).map(([name, value]) => `--${name}=${value}`);
+
+export function proxyOptionsOf(config: AgentConfig): ProxyServicesOptions {
+  const { domain, altDomain, settings } = dnsOptionsOf(config);
+  return {
+    datacenter: config.datacenter,
+    dnsDomains: [domain, altDomain].filter((one) => one !== ''),
+    dnsRecursors: settings.recursors,
+    isAllowedByDefault: isAllowedByDefault(defaultIntentionOf(config)),
+  };
+}
 
 /** @param sockets the paths where the process listens for the agent */
 export function xdsArguments(config: AgentConfig, state: string, sockets: Record<'grpc' | 'tunnel', string>): string[] {
@@ -44,5 +56,18 @@ function tlsArguments(config: AgentConfig): Flags {
     'tls-cipher-suites': tls.cipherSuites.join(','),
     'tls-ecdh-curves': tls.ecdhCurves.join(','),
     'tls-local': false,
+  };
+}
+
+/** TRIBUNE_ variables are options of the agent; the process gets its own. Secrets are never arguments, which everybody on the machine can read. */
+export function xdsEnvironment({ accessControl }: AgentConfig, serviceSecret: string): NodeJS.ProcessEnv {
+  const others = childEnvironment();
+  if (!accessControl.isEnabled) return others;
+  return {
+    ...others,
+    TRIBUNE_SERVICE_TOKEN: serviceSecret,
+    TRIBUNE_ACL_DEFAULT_POLICY: accessControl.defaultPolicy,
+    TRIBUNE_ACL_ENABLE_KEY_LIST_POLICY: String(accessControl.enableKeyListPolicy),
+    TRIBUNE_ACL_ENABLE_SERVICE_ENVOY_OVERRIDES: String(accessControl.servicesConfigureEnvoy),
   };
 }
