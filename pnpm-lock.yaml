@@ -1570,6 +1570,9 @@ importers:
       '@tribune/acl':
         specifier: workspace:*
         version: link:../acl
+      '@tribune/client-limits':
+        specifier: workspace:*
+        version: link:../client-limits
       '@tribune/config-entry':
         specifier: workspace:*
         version: link:../config-entry
@@ -1591,6 +1594,9 @@ importers:
       '@tribune/protocol':
         specifier: workspace:*
         version: link:../protocol
+      '@tribune/replica':
+        specifier: workspace:*
+        version: link:../replica
       '@tribune/state-store':
         specifier: workspace:*
         version: link:../state-store

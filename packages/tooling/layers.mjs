@@ -6,7 +6,7 @@ export const LAYERS = {
     ['processes'],
     ['pieces'],
     ['node'],
-    ['access', 'rehearsal', 'snapshots', 'xds'],
+    ['access', 'rehearsal', 'snapshots'],
     ['composition'],
     ['channel'],
     ['options'],

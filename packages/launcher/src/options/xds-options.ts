@@ -1,8 +1,8 @@
 import type { AgentConfig } from '@tribune/config';
 import { internalRpcFiles } from '@tribune/enrolment/server';
 import { defaultIntentionOf, isAllowedByDefault } from '@tribune/model';
+import type { ProxyServicesOptions } from '@tribune/xds/hosting';
 import { childEnvironment } from '../host/child-environment';
-import type { ProxyServicesOptions } from '../xds/proxy-services';
 import { dnsOptionsOf } from './dns-options';
 
 type Flags = Readonly<Record<string, string | number | boolean>>;

@@ -1,8 +1,8 @@
 import { addRelay, GrpcServer, PROXY_SERVICES, type RelayOptions } from '@tribune/protocol';
 import type { FeedView } from '@tribune/replica';
+import { storingRelay } from '@tribune/xds/relay';
 import { InlineComponent } from '../components/component';
 import type { CompositionInput } from '../composition/composition';
-import { storingRelay } from '../xds/storing-relay';
 import { xdsElsewhere, type Xds } from './xds-elsewhere';
 
 /** Serves the proxies of a client agent. A restarted proxy can reach any worker, so the first one keeps the configurations of all. */

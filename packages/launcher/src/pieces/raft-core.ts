@@ -16,6 +16,7 @@ import { createRaftServer, type Predecessor, type RaftServer } from '@tribune/ra
 import { TokenUseReport } from '@tribune/replica';
 import type { Startable } from '@tribune/platform';
 import { addRelay, PROXY_SERVICES, vouchedSender, type GrpcServer, type MembershipApi } from '@tribune/protocol';
+import { LeaderlessDrain } from '@tribune/xds/hosting';
 import type { CompositionInput, DataPlane } from '../composition/composition';
 import type * as ClusterCaModule from './cluster-ca';
 import { consulAgents, type ConsulAgents } from './consul-agents';
@@ -25,7 +26,6 @@ import { gossipKeysOf } from './gossip-keys';
 import { raftOptionsOf } from '../options/raft-options';
 import { heldAccess } from '../access/held-access';
 import { InlineComponent } from '../components/component';
-import { LeaderlessDrain } from '../xds/leaderless-drain';
 import type { CatalogPiece, GossipPiece, StatePiece } from './piece';
 import { serverXds } from './server-xds';
 

@@ -10,6 +10,7 @@ import {
   type MembershipApi,
 } from '@tribune/protocol';
 import { createReplica } from '@tribune/replica';
+import { ProxyRoute } from '@tribune/xds/relay';
 import { AgentFeed } from '../access/agent-feed';
 import { agentAccess } from '../access/agent-access';
 import { DenialReports } from '../access/denial-reports';
@@ -21,7 +22,6 @@ import { withClientStats } from './client-stats';
 import { failWithoutServers } from './known-servers';
 import { ServerList } from '../access/server-list';
 import { InlineComponent } from '../components/component';
-import { ProxyRoute } from '../xds/proxy-route';
 import { clientXds } from './client-xds';
 import type { StatePiece } from './piece';
 import { withRecentStatus } from './recent-status';

@@ -2,6 +2,7 @@ import { existsSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type * as FilterModule from '@tribune/catalog-api/instance-filter';
 import { localSocket } from '@tribune/platform/system';
+import { OwnXds, type OwnServer, type OwnXdsOptions } from '@tribune/xds/hosting';
 import { InlineComponent, type Component } from '../components/component';
 import { DeferredComponent } from '../components/deferred-component';
 import { OnDemandComponent } from '../components/on-demand-component';
@@ -10,8 +11,6 @@ import { SecretHolder } from '../components/secret-holder';
 import type { CompositionInput } from '../composition/composition';
 import { makeSocketFolder } from '../host/temporary-folder';
 import { proxyOptionsOf, xdsArguments, xdsEnvironment, xdsSettings } from '../options/xds-options';
-import { OwnXds, type OwnXdsOptions } from '../xds/own-xds';
-import type { OwnServer } from '../xds/small-mesh';
 import type { Xds } from './xds-elsewhere';
 
 type Server = Pick<OwnServer, 'address' | 'serviceToken' | 'hasCaughtUp' | 'view' | 'access' | 'state' | 'authority'>;

@@ -75,7 +75,7 @@ export const FORMER_FAULTS: Readonly<Record<string, FormerFault>> = {
     ...{ faults: ['minority'], seconds: 0, shows: /^majorityServes/ },
     edits: [
       ['protocol/dist/client/state-feed.js', '!link.hasAlternative', 'true'],
-      ['launcher/dist/xds/leaderless-drain.js', 'this.add(stream.call);', ''],
+      ['xds/dist/hosting/leaderless-drain.js', 'this.add(stream.call);', ''],
     ],
   },
   'stalled-leader': {

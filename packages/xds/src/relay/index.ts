@@ -2,14 +2,5 @@
  * What a client agent needs to keep the configuration of its proxies, without the code that computes it.
  * @packageDocumentation
  */
-export { DeltaStream } from '../delta/delta-stream';
-export type { DeltaRequest, DeltaResponse, ResourceSet } from '../delta/messages';
-export {
-  nodeNameOf,
-  requestFromWire,
-  responseBytes,
-  responseFromWire,
-  tenantInNode,
-  withOutdated,
-} from '../server/wire';
-export { AppliedResources, resourcesIn } from './applied-resources';
+export { storingRelay } from './storing-relay';
+export { ProxyRoute } from './proxy-route';

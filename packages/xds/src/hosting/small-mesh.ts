@@ -1,7 +1,7 @@
 import type { Security, Startable } from '@tribune/platform';
 import { connectAnsweringServers, GrpcServer, unavailable } from '@tribune/protocol';
 import { isSmallMesh } from './mesh-size';
-import type * as ProxyServicesModule from './proxy-services';
+import type * as ProxyServicesModule from '../server/proxy-services';
 
 /** The server in whose process this runs. */
 export interface OwnServer extends Omit<ProxyServicesModule.ProxyServicesCollaborators, 'answering'> {
@@ -33,7 +33,7 @@ export class SmallMesh {
     const { clock, random, logger, security } = own;
     const answering = connectAnsweringServers({ clock, random, logger, security, servers: () => [own.address()] });
     // Agents without a mesh do not need it.
-    const { addProxyServices } = require('./proxy-services') as typeof ProxyServicesModule;
+    const { addProxyServices } = require('../server/proxy-services') as typeof ProxyServicesModule;
     const connected = (change: 1 | -1): void => void (this.proxies += change);
     const admit = (): void => {
       if (!own.hasCaughtUp()) throw unavailable('this server has not caught up with a leader yet');

@@ -1,11 +1,11 @@
 import type { Clock } from '@tribune/platform';
 import { senderNode, type OfferedStream } from '@tribune/protocol';
-import { envoyMethod } from './envoy-method';
+import { envoyMethod } from '../server/envoy-method';
 import { FairShare } from './fair-share';
 import { ProxyServer, type OnDemand } from './proxy-server';
 import type { OwnServer } from './small-mesh';
 import { StreamBalance } from './stream-balance';
-import { RESOURCE_EXHAUSTED, TunnelClient } from './tunnel/tunnel-client';
+import { RESOURCE_EXHAUSTED, TunnelClient } from '../tunnel/tunnel-client';
 import { chosenWorker, workersMax } from './worker-choice';
 
 export interface WorkerOptions {

@@ -1,7 +1,7 @@
 import type { Clock } from '@tribune/platform';
 import type { OfferedStream, RelayOptions } from '@tribune/protocol';
 import type { FeedView } from '@tribune/replica';
-import { ENVOY_PATH } from './envoy-method';
+import { ENVOY_PATH } from '../server/envoy-method';
 import type * as RelayedProxyModule from './relayed-proxy';
 
 /** Returns the same relay, which now keeps the configuration of each Envoy for an outage. */

@@ -1,9 +1,8 @@
 import { instanceFilter } from '@tribune/catalog-api/instance-filter';
 import { readOptions } from '@tribune/formats/options';
 import { createLogger, runService, type OnShutdown } from '@tribune/platform';
+import { commandLineSpecs, createXdsProcess, readCommandLine } from '@tribune/xds/worker';
 import { keepHeapSmall } from '../host/heap-size';
-import { commandLineSpecs, readCommandLine } from './command-line';
-import { createXdsProcess } from './xds-process';
 
 async function main(onShutdown: OnShutdown): Promise<void> {
   const startedUp = keepHeapSmall();

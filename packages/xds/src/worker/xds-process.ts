@@ -13,9 +13,9 @@ import { connectAnsweringServers, connectAuthority, connectState, GrpcServer } f
 import { createReplica, TokenUseReport } from '@tribune/replica';
 import { accessOptions } from './access-options';
 import type { CommandLine, Flags } from './command-line';
-import { addProxyServices, type ProxyServicesCollaborators } from './proxy-services';
+import { addProxyServices, type ProxyServicesCollaborators } from '../server/proxy-services';
 import { serviceSecurity } from './service-security';
-import { tunnelServer } from './tunnel/tunnel-server';
+import { tunnelServer } from '../tunnel/tunnel-server';
 
 export interface XdsProcess extends Startable {
   readonly grpcPort: number;

@@ -12,19 +12,17 @@ import {
 } from '@tribune/protocol';
 import { LeafCertificates, leafMetrics } from '@tribune/replica';
 import { hasTenants, type View } from '@tribune/state-store';
-import {
-  dataplaneService,
-  discoveryService,
-  EnvoyStream,
-  loginService,
-  meshAuthority,
-  responseBytes,
-  serverDiscovery,
-  SigningQueue,
-  type StreamClient,
-} from '@tribune/xds';
+import { dataplaneService } from './dataplane/dataplane-service';
+import { loginService } from './dataplane/logins';
+import { meshAuthority } from './dataplane/mesh-authority';
+import { serverDiscovery } from './dataplane/server-discovery';
+import { discoveryService } from './discovery-service';
 import { envoyMethod } from './envoy-method';
-import type { TunnelCall, TunnelStream } from './tunnel/tunnel-server';
+import type { TunnelCall, TunnelStream } from '../tunnel/tunnel-server';
+import { EnvoyStream } from './envoy-stream';
+import type { StreamClient } from './followed-state';
+import { SigningQueue } from './signing-queue';
+import { responseBytes } from './wire';
 
 export interface ProxyServicesOptions {
   readonly datacenter: string;

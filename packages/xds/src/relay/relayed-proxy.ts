@@ -1,18 +1,18 @@
 import { messageOf, sleep, type Clock } from '@tribune/platform';
 import { RpcStatus, type OfferedStream } from '@tribune/protocol';
 import type { FeedView, Question, Recalled, StoredAnswers } from '@tribune/replica';
+import { DeltaStream } from '../delta/delta-stream';
+import type { DeltaRequest } from '../delta/messages';
+import { envoyMethod } from '../server/envoy-method';
 import {
-  DeltaStream,
   nodeNameOf,
   requestFromWire,
-  resourcesIn,
   responseBytes,
   responseFromWire,
   tenantInNode,
   withOutdated,
-  type DeltaRequest,
-} from '@tribune/xds/relay';
-import { envoyMethod } from './envoy-method';
+} from '../server/wire';
+import { resourcesIn } from './applied-resources';
 import { KeptConfiguration } from './kept-configuration';
 
 interface Status {

@@ -1,5 +1,6 @@
 import type { Question, Recording, StoredAnswers } from '@tribune/replica';
-import { AppliedResources, resourcesIn, type DeltaRequest, type DeltaResponse } from '@tribune/xds/relay';
+import type { DeltaRequest, DeltaResponse } from '../delta/messages';
+import { AppliedResources, resourcesIn } from './applied-resources';
 
 /** Keeps what a proxy has acknowledged among the agent's stored answers. It has private keys, so it never reaches their file. */
 export class KeptConfiguration {

@@ -1,10 +1,10 @@
 import { isDeepStrictEqual } from 'node:util';
 import type { Startable } from '@tribune/platform';
 import type { OfferedStream, RelayOptions } from '@tribune/protocol';
-import { ENVOY_PATH } from './envoy-method';
+import { ENVOY_PATH } from '../server/envoy-method';
 import { expectsProxies } from './mesh-size';
 import { ProxyServer, type OnDemand, type ProxyClient } from './proxy-server';
-import type { ProxyServicesOptions } from './proxy-services';
+import type { ProxyServicesOptions } from '../server/proxy-services';
 import { SmallMesh, type OwnServer } from './small-mesh';
 import { XdsWorkers, type WorkerOptions } from './xds-workers';
 

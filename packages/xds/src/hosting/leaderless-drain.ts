@@ -1,6 +1,6 @@
 import type { Clock, Logger, Timer } from '@tribune/platform';
 import type { LeaderStatus, OfferedStream, RelayOptions } from '@tribune/protocol';
-import { RESOURCE_EXHAUSTED } from './tunnel/tunnel-client';
+import { RESOURCE_EXHAUSTED } from '../tunnel/tunnel-client';
 
 const CHECK_MS = 1_000;
 /** A follower hears from its leader much more often than this. */
