@@ -191,6 +191,18 @@ importers:
         specifier: workspace:*
         version: link:../tenancy
 
+  packages/agent-client:
+    dependencies:
+      '@tribune/formats':
+        specifier: workspace:*
+        version: link:../formats
+      '@tribune/http-api':
+        specifier: workspace:*
+        version: link:../http-api
+      '@tribune/platform':
+        specifier: workspace:*
+        version: link:../platform
+
   packages/authority:
     dependencies:
       '@tribune/acl':
@@ -424,6 +436,9 @@ importers:
       '@tribune/acl':
         specifier: workspace:*
         version: link:../acl
+      '@tribune/agent-client':
+        specifier: workspace:*
+        version: link:../agent-client
       '@tribune/authority':
         specifier: workspace:*
         version: link:../authority

@@ -92,8 +92,9 @@ const reasonFirst = (message: string): string =>
 
 /** Loads the HTTP client on first use: commands without requests start faster. */
 function connect(flags: Readonly<Record<string, unknown>>, terminal: Terminal, isAnonymous?: boolean) {
-  const { HttpClient } = require('./http/http-client') as typeof import('./http/http-client');
-  const { readSettings } = require('./http/settings') as typeof import('./http/settings');
+  const { HttpClient } =
+    require('@tribune/agent-client/http-client') as typeof import('@tribune/agent-client/http-client');
+  const { readSettings } = require('@tribune/agent-client/settings') as typeof import('@tribune/agent-client/settings');
   try {
     return new HttpClient(readSettings(flags, terminal.env, isAnonymous, terminal.printError));
   } catch (error) {

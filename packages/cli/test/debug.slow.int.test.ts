@@ -1,12 +1,12 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { HttpClient } from '@tribune/agent-client/http-client';
+import { readSettings } from '@tribune/agent-client/settings';
 import { eventually } from '@tribune/testkit';
 import { list } from 'tar';
 import { systemClock } from '@tribune/platform';
 import { Capture } from '../src/commands/debug/capture';
 import { recordFor } from '../src/commands/debug/record';
-import { HttpClient } from '../src/http/http-client';
-import { readSettings } from '../src/http/settings';
 import { FakeTerminal } from './fake-terminal';
 import { CliAgent } from './cli-agent';
 

@@ -1,7 +1,7 @@
+import type { HttpRequest, HttpResponse } from '@tribune/agent-client/http-client';
 import { SimClock } from '@tribune/testkit';
 import { follow, type Change } from '../src/http/follow';
 import { watchQueryOf, type WatchFlags } from '../src/commands/watch/watch-query';
-import type { HttpResponse, HttpRequest } from '../src/http/http-client';
 
 type Step = { readonly index: string; readonly body: string } | 'down';
 

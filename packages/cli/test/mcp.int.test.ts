@@ -1,9 +1,9 @@
 import { PassThrough } from 'node:stream';
 import { Client, StreamableHTTPClientTransport } from '@modelcontextprotocol/client';
+import { HttpClient } from '@tribune/agent-client/http-client';
+import { readSettings } from '@tribune/agent-client/settings';
 import { eventually } from '@tribune/testkit';
 import { serveLoopback, serveStreams, type Change } from '../src/assistant/server';
-import { HttpClient } from '../src/http/http-client';
-import { readSettings } from '../src/http/settings';
 import { CliAgent } from './cli-agent';
 
 const SECRET = '11111111-2222-3333-4444-555555555555';

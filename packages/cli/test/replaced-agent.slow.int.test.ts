@@ -1,6 +1,6 @@
+import { HttpClient } from '@tribune/agent-client/http-client';
 import { addressOf } from '@tribune/http-api/address';
 import { eventually, VanishingRelay } from '@tribune/testkit';
-import { HttpClient } from '../src/http/http-client';
 import { CliAgent } from './cli-agent';
 
 let agent: CliAgent;

@@ -1,7 +1,7 @@
+import type { HttpClient } from '@tribune/agent-client/http-client';
 import type { Address } from '@tribune/http-api';
 import { addressOf } from '@tribune/http-api/address';
 import { z } from 'zod';
-import type { HttpClient } from '../http/http-client';
 import { done, listed } from './reply';
 import { name, tool } from './tool';
 

@@ -1,10 +1,10 @@
 import { McpServer } from '@modelcontextprotocol/server';
 import { serveStdio, StdioServerTransport } from '@modelcontextprotocol/server/stdio';
+import type { HttpClient } from '@tribune/agent-client/http-client';
 import { messageOf } from '@tribune/platform/coded-error';
 import { TRIBUNE_VERSION } from '@tribune/platform/version';
 import { PassThrough, Writable, type Readable } from 'node:stream';
 import { setImmediate } from 'node:timers/promises';
-import type { HttpClient } from '../http/http-client';
 import { changes } from './changes';
 import { serveHttp, type HttpService } from './http-service';
 import { questions } from './questions';

@@ -1,5 +1,5 @@
+import type { HttpClient } from '@tribune/agent-client/http-client';
 import { z } from 'zod';
-import type { HttpClient } from '../http/http-client';
 import type { Reply } from './reply';
 
 /** What an assistant can do. */

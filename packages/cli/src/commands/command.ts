@@ -1,6 +1,6 @@
+import type { HttpClient } from '@tribune/agent-client/http-client';
 import type { Flag, FlagTable, FlagValues } from '../flags/flag';
 import { clientFlags, serverFlags } from '../flags/http-flags';
-import type { HttpClient } from '../http/http-client';
 import type { Terminal } from '../terminal/terminal';
 
 /** The arguments and collaborators of a command. */

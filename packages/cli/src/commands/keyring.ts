@@ -1,9 +1,9 @@
+import type { HttpClient } from '@tribune/agent-client/http-client';
 import type { ParametersOf } from '@tribune/http-api';
 import { randomBytes } from 'node:crypto';
 import { CommandError, withContext } from '../errors/command-error';
 import { int, text, toggle } from '../flags/flag';
 import { formatFlag, isJson } from '../flags/format-flag';
-import type { HttpClient } from '../http/http-client';
 import { printJson } from '../json/exact-json';
 import type { Terminal } from '../terminal/terminal';
 import { command } from './command';

@@ -1,7 +1,7 @@
+import { unexpectedStatus } from '@tribune/agent-client/failure';
 import { addressOf } from '@tribune/http-api/address';
 import { CommandError, withContext } from '../errors/command-error';
 import { text, toggle } from '../flags/flag';
-import { unexpectedStatus } from '../http/failure';
 import { readAll } from '../terminal/read-argument';
 import { command } from './command';
 

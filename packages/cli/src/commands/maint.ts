@@ -1,7 +1,7 @@
+import type { HttpClient } from '@tribune/agent-client/http-client';
 import { text, toggle } from '../flags/flag';
 import { tenancyFlags } from '../flags/http-flags';
 import { messageFlag } from '../flags/message-flag';
-import type { HttpClient } from '../http/http-client';
 import type { Terminal } from '../terminal/terminal';
 import { command } from './command';
 import { CommandError, withContext } from '../errors/command-error';

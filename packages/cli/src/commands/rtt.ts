@@ -1,8 +1,8 @@
+import type { HttpClient } from '@tribune/agent-client/http-client';
 import type { AnswerOf, HttpApi } from '@tribune/http-api';
 import { CommandError, usageError, withContext } from '../errors/command-error';
 import { toggle } from '../flags/flag';
 import { partitionFlag } from '../flags/http-flags';
-import type { HttpClient } from '../http/http-client';
 import { command } from './command';
 
 export const rtt = command({

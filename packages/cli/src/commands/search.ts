@@ -1,13 +1,13 @@
+import type { HttpClient } from '@tribune/agent-client/http-client';
+import { listedName, type Tenancy } from '@tribune/agent-client/tenancy';
 import type { AnswerOf, HttpApi, ParametersOf } from '@tribune/http-api';
 import { usageError, withContext } from '../errors/command-error';
 import { int, text } from '../flags/flag';
 import { formatFlag, isJson } from '../flags/format-flag';
 import { tenancyFlags } from '../flags/http-flags';
-import type { HttpClient } from '../http/http-client';
 import { printJson } from '../json/exact-json';
 import { columns } from '../output/columns';
 import { printable } from '../output/printable';
-import { listedName, type Tenancy } from '../tenancy/tenancy';
 import { command } from './command';
 
 type Result = AnswerOf<HttpApi['GET /v1/search']>['Results'][number];

@@ -1,10 +1,10 @@
 import { stat } from 'node:fs/promises';
+import type { HttpClient } from '@tribune/agent-client/http-client';
 import type { AnswerOf, HttpApi } from '@tribune/http-api';
 import { addressOf } from '@tribune/http-api/address';
 import { CommandError, withContext } from '../errors/command-error';
 import { toggle } from '../flags/flag';
 import { messageFlag } from '../flags/message-flag';
-import type { HttpClient } from '../http/http-client';
 import { columns } from '../output/columns';
 import { withProgress } from '../terminal/progress';
 import type { Terminal } from '../terminal/terminal';

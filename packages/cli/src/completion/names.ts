@@ -1,10 +1,10 @@
+import { HttpClient } from '@tribune/agent-client/http-client';
+import { readSettings } from '@tribune/agent-client/settings';
 import { CONFIG_ENTRY_KINDS } from '@tribune/model';
 import { timeoutSignal } from '@tribune/platform/clock';
 import { flagsOf, type Manual } from '../commands/command';
 import type { FlagTable } from '../flags/flag';
 import { parseFlags } from '../flags/parse-flags';
-import { HttpClient } from '../http/http-client';
-import { readSettings } from '../http/settings';
 import type { Terminal } from '../terminal/terminal';
 
 type Noun = 'key' | 'service' | 'kind' | 'entry';

@@ -1,6 +1,6 @@
+import { HttpFailure } from '@tribune/agent-client/failure';
 import { messageOf } from '@tribune/platform/coded-error';
 import { CommandError } from '../errors/command-error';
-import { HttpFailure } from '../http/failure';
 import { CASES, type Case, type Expected, type Part } from './cases';
 import type { Endpoint } from './dns-query';
 import { check, FIXTURES, node, type Fixture } from './fixtures';

@@ -1,9 +1,9 @@
 import { randomBytes } from 'node:crypto';
+import type { HttpClient } from '@tribune/agent-client/http-client';
+import { RESPONSE_MS } from '@tribune/agent-client/time-limits';
 import { messageOf } from '@tribune/platform/coded-error';
 import { joinHostPort } from '@tribune/platform/dial-error';
 import { CommandError, withContext } from '../errors/command-error';
-import type { HttpClient } from '../http/http-client';
-import { RESPONSE_MS } from '../http/time-limits';
 import { PARTS } from './cases';
 import { ContractCheck, type CheckOptions } from './contract-check';
 import { query, type Endpoint } from './dns-query';

@@ -1,6 +1,6 @@
-import { HttpFailure } from '../http/failure';
-import type { HttpClient } from '../http/http-client';
-import { RESPONSE_MS } from '../http/time-limits';
+import { HttpFailure } from '@tribune/agent-client/failure';
+import type { HttpClient } from '@tribune/agent-client/http-client';
+import { RESPONSE_MS } from '@tribune/agent-client/time-limits';
 import { NAMESPACE, type Fixture } from './fixtures';
 import { retry } from './retry';
 import { atSite, type Site } from './site';

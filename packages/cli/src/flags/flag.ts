@@ -1,3 +1,4 @@
+import { parseBool } from '@tribune/formats/go-flags';
 import { parseGoDuration } from '@tribune/http-api/duration';
 
 /** An invalid flag, with the error text of Go's `flag` package. */
@@ -19,16 +20,6 @@ export interface Flag<T> {
 
 export type FlagTable = Readonly<Record<string, Flag<never> | Flag<unknown>>>;
 export type FlagValues<F> = { readonly [K in keyof F]: F[K] extends Flag<infer T> ? T : never };
-
-const TRUE = new Set(['1', 't', 'T', 'true', 'TRUE', 'True']);
-const FALSE = new Set(['0', 'f', 'F', 'false', 'FALSE', 'False']);
-
-/** Go's `strconv.ParseBool`. */
-export function parseBool(text: string): boolean {
-  if (TRUE.has(text)) return true;
-  if (FALSE.has(text)) return false;
-  throw new Error(`strconv.ParseBool: parsing ${JSON.stringify(text)}: invalid syntax`);
-}
 
 export const toggle = (help: string, initial = false): Flag<boolean> => ({
   help,

@@ -1,8 +1,8 @@
+import type { HttpClient } from '@tribune/agent-client/http-client';
+import { longPoll } from '@tribune/agent-client/time-limits';
 import type { Address } from '@tribune/http-api';
 import { parseJson, printJson, type Json } from '../json/exact-json';
-import type { HttpClient } from './http-client';
 import { repeated, type RepeatOptions } from './repeated';
-import { longPoll } from './time-limits';
 
 /** A request that is repeated as a blocking query. */
 export interface WatchQuery {

@@ -1,8 +1,8 @@
+import type { HttpClient } from '@tribune/agent-client/http-client';
+import { tenancyOf, tenantParameters } from '@tribune/agent-client/tenancy';
 import type { AnswerOf, HttpApi } from '@tribune/http-api';
 import { systemRandom, type Random } from '@tribune/platform';
 import type { HostPort } from '../network/address';
-import type { HttpClient } from '../http/http-client';
-import { tenancyOf, tenantParameters } from '../tenancy/tenancy';
 import type { Upstream } from './configuration';
 import type { Identified } from './spiffe';
 

@@ -1,5 +1,5 @@
+import type { Tenancy } from '@tribune/agent-client/tenancy';
 import type { HostPort } from '../network/address';
-import type { Tenancy } from '../tenancy/tenancy';
 
 /** What a proxy does for its service. */
 export interface ProxyConfiguration {

@@ -2,12 +2,12 @@ import { once } from 'node:events';
 import { createServer, connect, type AddressInfo, type Server, type Socket } from 'node:net';
 import { connect as connectTls, createServer as createTlsServer } from 'node:tls';
 import { readFileSync } from 'node:fs';
+import type { HttpClient, HttpRequest, HttpResponse, Sent } from '@tribune/agent-client/http-client';
 import { TestAuthority } from '@tribune/formats/testing';
 import type { ParametersOf } from '@tribune/http-api';
 import { addressOf } from '@tribune/http-api/address';
 import { systemClock } from '@tribune/platform';
 import { eventually, freePort, RecordingLogger, WAIT_MAX_MS } from '@tribune/testkit';
-import type { HttpClient, HttpRequest, HttpResponse, Sent } from '../http/http-client';
 import { inboundDefaults, type Inbound, type ProxyConfiguration, type Upstream } from './configuration';
 import { Proxy } from './proxy';
 

@@ -1,5 +1,5 @@
+import type { HttpClient } from '@tribune/agent-client/http-client';
 import { messageOf, type Clock, type Logger } from '@tribune/platform';
-import type { HttpClient } from '../http/http-client';
 import { AgentApi } from './agent-api';
 import { RETRY_MAX_MS, type ProxyConfiguration } from './configuration';
 import { followIdentity, type Identity } from './identity';

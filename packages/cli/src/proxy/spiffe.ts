@@ -1,6 +1,6 @@
 // Not from the index of the package: that loads gRPC, and each sidecar is a process.
+import type { Tenancy } from '@tribune/agent-client/tenancy';
 import { readIdentity } from '@tribune/model/identity';
-import type { Tenancy } from '../tenancy/tenancy';
 
 /** An instance's service, as its certificate names it. */
 export interface Identified extends Tenancy {

@@ -1,7 +1,7 @@
 import { createServer, type Socket } from 'node:net';
 import type { PeerCertificate } from 'node:tls';
+import { tenantPath } from '@tribune/agent-client/tenancy';
 import { joinHostPort } from '@tribune/platform';
-import { tenantPath } from '../tenancy/tenancy';
 import type { Upstream } from './configuration';
 import { dialTls } from './dial';
 import type { Identity } from './identity';

@@ -26,3 +26,13 @@ export function* flagWordsOf(argv: readonly string[], kindOf: KindOfFlag): Gener
     }
   }
 }
+
+const TRUE = new Set(['1', 't', 'T', 'true', 'TRUE', 'True']);
+const FALSE = new Set(['0', 'f', 'F', 'false', 'FALSE', 'False']);
+
+/** Go's `strconv.ParseBool`. */
+export function parseBool(text: string): boolean {
+  if (TRUE.has(text)) return true;
+  if (FALSE.has(text)) return false;
+  throw new Error(`strconv.ParseBool: parsing ${JSON.stringify(text)}: invalid syntax`);
+}

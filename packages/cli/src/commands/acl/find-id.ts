@@ -1,5 +1,5 @@
+import type { HttpClient } from '@tribune/agent-client/http-client';
 import { withContext } from '../../errors/command-error';
-import type { HttpClient } from '../../http/http-client';
 import type { BindingRule, Policy, Role } from './objects';
 
 const UUID_LENGTH = 36;

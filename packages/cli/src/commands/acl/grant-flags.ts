@@ -1,6 +1,6 @@
+import type { HttpClient } from '@tribune/agent-client/http-client';
 import { CommandError, withContext } from '../../errors/command-error';
 import { text, texts } from '../../flags/flag';
-import type { HttpClient } from '../../http/http-client';
 import { policyId, roleId } from './find-id';
 import type { Link, NodeIdentity, ServiceIdentity } from './objects';
 

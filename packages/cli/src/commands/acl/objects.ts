@@ -1,3 +1,4 @@
+import type { Tenancy } from '@tribune/agent-client/tenancy';
 import type { AnswerOf, HttpApi, OperationName } from '@tribune/http-api';
 import {
   anything,
@@ -11,7 +12,6 @@ import {
   text,
   uint64,
 } from '@tribune/http-api/type';
-import type { Tenancy } from '../../tenancy/tenancy';
 
 /** The objects of `/v1/acl`, and how Consul's client prints them. Go's API leaves out or nulls what is empty. */
 type List<T> = readonly T[] | null;

@@ -1,10 +1,10 @@
+import type { Tenancy } from '@tribune/agent-client/tenancy';
 import type { Type } from '@tribune/http-api/type';
 import { toggle } from '../../flags/flag';
 import { formatFlag, isJson } from '../../flags/format-flag';
 import { oneLine } from '../../output/printable';
 import { printJson } from '../../json/exact-json';
 import { known } from '../../json/known-members';
-import type { Tenancy } from '../../tenancy/tenancy';
 import type { Terminal } from '../../terminal/terminal';
 import type { Grants } from './objects';
 

@@ -1,10 +1,10 @@
+import type { HttpClient } from '@tribune/agent-client/http-client';
 import type { AnswerOf, HttpApi, ParametersOf } from '@tribune/http-api';
 import { pairs, text, toggle } from '../../flags/flag';
 import { formatFlag, isJson } from '../../flags/format-flag';
 import { printJson } from '../../json/exact-json';
 import { partitionFlag } from '../../flags/http-flags';
 import { columns } from '../../output/columns';
-import type { HttpClient } from '../../http/http-client';
 import { command } from '../command';
 import { withContext, expectArguments } from '../../errors/command-error';
 

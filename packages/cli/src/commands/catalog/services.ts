@@ -1,8 +1,8 @@
+import type { HttpClient } from '@tribune/agent-client/http-client';
 import type { AnswerOf, HttpApi, ParametersOf } from '@tribune/http-api';
 import { pairs, text, toggle } from '../../flags/flag';
 import { formatFlag, isJson } from '../../flags/format-flag';
 import { tenancyFlags } from '../../flags/http-flags';
-import type { HttpClient } from '../../http/http-client';
 import { printJson } from '../../json/exact-json';
 import { columns } from '../../output/columns';
 import { linesOf } from '../../output/printable';

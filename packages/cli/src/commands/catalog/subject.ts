@@ -1,6 +1,6 @@
+import type { HttpClient } from '@tribune/agent-client/http-client';
 import { CommandError, withContext } from '../../errors/command-error';
 import { text } from '../../flags/flag';
-import type { HttpClient } from '../../http/http-client';
 
 /** The node or service instance that a command is about. */
 export const subjectFlags = {

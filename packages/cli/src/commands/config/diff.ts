@@ -1,6 +1,6 @@
+import type { HttpClient } from '@tribune/agent-client/http-client';
 import { CommandError, expectArguments } from '../../errors/command-error';
 import { tenancyFlags } from '../../flags/http-flags';
-import type { HttpClient } from '../../http/http-client';
 import { printJson, type JsonObject } from '../../json/exact-json';
 import { colouredDiff } from '../../output/diff-colours';
 import { command } from '../command';

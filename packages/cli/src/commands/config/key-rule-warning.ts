@@ -1,4 +1,4 @@
-import type { HttpClient } from '../../http/http-client';
+import type { HttpClient } from '@tribune/agent-client/http-client';
 import { queryKv } from '../kv/get';
 
 /** Returns a warning if a rule with these `Keys` applies to no existing key, which usually is a typo. */

@@ -1,6 +1,6 @@
+import type { HttpClient } from '@tribune/agent-client/http-client';
 import { CommandError, withContext } from '../../errors/command-error';
 import type { AnswerOf, HttpApi } from '@tribune/http-api';
-import type { HttpClient } from '../../http/http-client';
 import type { JsonObject } from '../../json/exact-json';
 import { momentQuery } from '../kv/past';
 

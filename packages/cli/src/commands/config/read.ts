@@ -1,9 +1,9 @@
+import { listedName } from '@tribune/agent-client/tenancy';
 import { CommandError, withContext } from '../../errors/command-error';
 import { text } from '../../flags/flag';
 import { formatFlag, isJson } from '../../flags/format-flag';
 import { tenancyFlags } from '../../flags/http-flags';
 import { printJson } from '../../json/exact-json';
-import { listedName } from '../../tenancy/tenancy';
 import { command } from '../command';
 import { entryForUsers } from './entry-json';
 import { nameOf } from './entry-file';

@@ -1,8 +1,8 @@
+import type { HttpClient } from '@tribune/agent-client/http-client';
 import { CommandError, withContext } from '../../errors/command-error';
 import { int, text, texts } from '../../flags/flag';
 import { addressOf } from '@tribune/http-api/address';
 import { tenancyFlags } from '../../flags/http-flags';
-import type { HttpClient } from '../../http/http-client';
 import { printJson, type Json, type JsonObject } from '../../json/exact-json';
 import { command } from '../command';
 import { readIntention } from '../intention/intention';

@@ -1,12 +1,12 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
+import type { HttpClient } from '@tribune/agent-client/http-client';
 import { addressOf } from '@tribune/http-api/address';
 import { formatGoDuration } from '@tribune/http-api';
 import { makeFolder } from '@tribune/platform';
 import { messageOf } from '@tribune/platform/coded-error';
 import { CommandError } from '../../errors/command-error';
 import { duration, text, texts, toggle } from '../../flags/flag';
-import type { HttpClient } from '../../http/http-client';
 import type { Terminal } from '../../terminal/terminal';
 import { command } from '../command';
 import { archiveFolder } from './archive';

@@ -1,13 +1,13 @@
 import { existsSync } from 'node:fs';
 import { mkdir, writeFile } from 'node:fs/promises';
 import { basename, dirname, join, resolve } from 'node:path';
+import type { HttpClient } from '@tribune/agent-client/http-client';
+import { isDefault, tenancyOf, type Tenancy } from '@tribune/agent-client/tenancy';
 import { CommandError, withContext } from '../../errors/command-error';
 import { text } from '../../flags/flag';
 import { formatFlag } from '../../flags/format-flag';
 import { tenancyFlags } from '../../flags/http-flags';
-import type { HttpClient } from '../../http/http-client';
 import { oneLine } from '../../output/printable';
-import { isDefault, tenancyOf, type Tenancy } from '../../tenancy/tenancy';
 import { command } from '../command';
 import { directories } from './directories';
 import { ExportedFiles } from './exported-files';

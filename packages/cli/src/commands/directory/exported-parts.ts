@@ -1,8 +1,8 @@
 /** Reads each part of an export with the routes that Consul has, too. */
-import { HttpFailure } from '../../http/failure';
-import type { HttpClient } from '../../http/http-client';
+import { HttpFailure } from '@tribune/agent-client/failure';
+import type { HttpClient } from '@tribune/agent-client/http-client';
+import { isDefault, type Tenancy } from '@tribune/agent-client/tenancy';
 import type { JsonObject } from '../../json/exact-json';
-import { isDefault, type Tenancy } from '../../tenancy/tenancy';
 import { queryKv } from '../kv/get';
 import { directories } from './directories';
 import type { ExportedFiles } from './exported-files';

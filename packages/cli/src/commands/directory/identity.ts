@@ -1,8 +1,8 @@
 /** Reads the file that names a directory. Its path cannot do that, because each checkout has another one. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { tenancyNamed, type Tenancy } from '@tribune/agent-client/tenancy';
 import { hclText } from '@tribune/formats/file-text';
-import { tenancyNamed, type Tenancy } from '../../tenancy/tenancy';
 import { directories } from './directories';
 import { Files, InvalidDirectory } from './files';
 

@@ -1,8 +1,8 @@
+import { tenantPath } from '@tribune/agent-client/tenancy';
 import type { PlanJson } from '@tribune/catalog-api';
 import { printJson, type JsonObject } from '../../json/exact-json';
 import { colouredDiff } from '../../output/diff-colours';
 import { oneLine } from '../../output/printable';
-import { tenantPath } from '../../tenancy/tenancy';
 import type { Terminal } from '../../terminal/terminal';
 import { sideOf, type Side } from '../kv/value-difference';
 import { IGNORE_FILE } from './ignored-files';

@@ -1,12 +1,12 @@
 /** Makes the plan of a directory, at the servers or in this process. */
+import { HttpFailure } from '@tribune/agent-client/failure';
+import type { HttpClient } from '@tribune/agent-client/http-client';
+import { tenantParameters, type Tenancy } from '@tribune/agent-client/tenancy';
 import type { PlanJson } from '@tribune/catalog-api';
 import { CommandError, usageError } from '../../errors/command-error';
 import { optionalText, toggle, type FlagValues } from '../../flags/flag';
 import { formatFlag } from '../../flags/format-flag';
 import { tenancyFlags } from '../../flags/http-flags';
-import { HttpFailure } from '../../http/failure';
-import type { HttpClient } from '../../http/http-client';
-import { tenantParameters, type Tenancy } from '../../tenancy/tenancy';
 import { directories } from './directories';
 import { InvalidDirectory } from './files';
 import { IDENTITY_FILE, optionalIdentity, readIdentity } from './identity';

@@ -1,9 +1,9 @@
 /** Reads the objects of a directory from files in the formats of Consul's commands and API. */
+import { tenancyNamed } from '@tribune/agent-client/tenancy';
 import type { Directory } from '@tribune/catalog-api';
 import { exactText, hclText } from '@tribune/formats/file-text';
 import { nearest } from '@tribune/platform/nearest';
 import { JsonSyntaxError, parseJson, printJson, type JsonObject } from '../../json/exact-json';
-import { tenancyNamed } from '../../tenancy/tenancy';
 import { parseEntry } from '../config/entry-file';
 import { readEntries } from '../kv/export-import';
 import { directories } from './directories';

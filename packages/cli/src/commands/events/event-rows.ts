@@ -1,5 +1,5 @@
+import { listedName, type Tenancy } from '@tribune/agent-client/tenancy';
 import type { AnswerOf, HttpApi } from '@tribune/http-api';
-import { listedName, type Tenancy } from '../../tenancy/tenancy';
 
 export type Event = AnswerOf<HttpApi['GET /v1/events']>['Events'][number];
 

@@ -1,3 +1,5 @@
+import type { HttpClient } from '@tribune/agent-client/http-client';
+import type { Tenancy } from '@tribune/agent-client/tenancy';
 import { addressOf } from '@tribune/http-api/address';
 import { foregroundClock } from '@tribune/platform';
 import { CommandError, expectArguments, withContext } from '../../errors/command-error';
@@ -5,10 +7,8 @@ import { int, text, texts, toggle } from '../../flags/flag';
 import { formatFlag, isJson } from '../../flags/format-flag';
 import { tenancyFlags } from '../../flags/http-flags';
 import { follow } from '../../http/follow';
-import type { HttpClient } from '../../http/http-client';
 import { printJson, type Json } from '../../json/exact-json';
 import { columns } from '../../output/columns';
-import type { Tenancy } from '../../tenancy/tenancy';
 import type { Terminal } from '../../terminal/terminal';
 import { command } from '../command';
 import { EVENT_HEADER, eventRow, type Event } from './event-rows';

@@ -1,5 +1,5 @@
+import type { HttpClient } from '@tribune/agent-client/http-client';
 import type { AnswerOf, HttpApi, ParametersOf } from '@tribune/http-api';
-import type { HttpClient } from '../../http/http-client';
 import type { Event } from './event-rows';
 
 export type EventPage = AnswerOf<HttpApi['GET /v1/events']>;

@@ -1,12 +1,12 @@
+import type { HttpClient } from '@tribune/agent-client/http-client';
+import { RenewedSession } from '@tribune/agent-client/session';
+import { isDefault, tenancyOf } from '@tribune/agent-client/tenancy';
 import { foregroundClock, sleep } from '@tribune/platform';
 import { messageOf } from '@tribune/platform/coded-error';
 import { CommandError, usageError, withContext } from '../../errors/command-error';
 import { duration, text, toggle } from '../../flags/flag';
 import { patternOf } from '../../flags/pattern';
-import type { HttpClient } from '../../http/http-client';
-import { RenewedSession } from '../../http/session';
 import { printJson, type Json } from '../../json/exact-json';
-import { isDefault, tenancyOf } from '../../tenancy/tenancy';
 import { readAll } from '../../terminal/read-argument';
 import type { Terminal } from '../../terminal/terminal';
 import { command } from '../command';

@@ -1,6 +1,6 @@
+import type { HttpClient } from '@tribune/agent-client/http-client';
 import { withContext } from '../../errors/command-error';
 import { addressOf } from '@tribune/http-api/address';
-import type { HttpClient } from '../../http/http-client';
 import { parseJson } from '../../json/exact-json';
 import { foregroundClock, withTimeLimit } from '@tribune/platform';
 import type { Terminal } from '../../terminal/terminal';

@@ -1,9 +1,9 @@
+import type { HttpClient } from '@tribune/agent-client/http-client';
 import { usageError, withContext } from '../../errors/command-error';
 import { text, toggle } from '../../flags/flag';
 import { formatFlag, isJson } from '../../flags/format-flag';
 import type { AnswerOf, HttpApi } from '@tribune/http-api';
 import { tenancyFlags } from '../../flags/http-flags';
-import type { HttpClient } from '../../http/http-client';
 import { printJson } from '../../json/exact-json';
 import { columns } from '../../output/columns';
 import type { Terminal } from '../../terminal/terminal';

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import type { HttpClient } from '@tribune/agent-client/http-client';
 import { exactText } from '@tribune/formats/file-text';
 import { addressOf } from '@tribune/http-api/address';
 import { messageOf } from '@tribune/platform/coded-error';
@@ -7,7 +8,6 @@ import { CommandError, withContext } from '../../errors/command-error';
 import { pairs, toggle } from '../../flags/flag';
 import { tenancyFlags } from '../../flags/http-flags';
 import { messageFlag } from '../../flags/message-flag';
-import type { HttpClient } from '../../http/http-client';
 import { parseJson, printJson, type Json } from '../../json/exact-json';
 import { command } from '../command';
 import { type Intention, intentionText, readIntention } from './intention';

@@ -1,9 +1,9 @@
+import type { HttpClient } from '@tribune/agent-client/http-client';
+import { tenancyNamed, tenantPath } from '@tribune/agent-client/tenancy';
 import type { Address, AnswerOf, HttpApi } from '@tribune/http-api';
 import { addressOf } from '@tribune/http-api/address';
 import { CommandError } from '../../errors/command-error';
-import type { HttpClient } from '../../http/http-client';
 import { parseJson } from '../../json/exact-json';
-import { tenancyNamed, tenantPath } from '../../tenancy/tenancy';
 
 export type Intention = AnswerOf<HttpApi['GET /v1/connect/intentions/exact']> & {
   readonly SourcePartition?: string;

@@ -1,8 +1,9 @@
+import { valueOf, type KvPair } from '@tribune/agent-client/kv-pair';
 import { CommandError, expectArguments } from '../../errors/command-error';
 import { tenancyFlags } from '../../flags/http-flags';
 import { colouredDiff } from '../../output/diff-colours';
 import { command } from '../command';
-import { valueOf, withoutSlash, type KvPair } from './key';
+import { withoutSlash } from './key';
 import { noHistory, pairAt, versionsOf } from './past';
 import { describeDifference, sideOf, type Side } from './value-difference';
 

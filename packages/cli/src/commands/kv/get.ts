@@ -1,16 +1,17 @@
+import type { HttpClient } from '@tribune/agent-client/http-client';
+import { valueOf, type KvPair } from '@tribune/agent-client/kv-pair';
+import { listedName } from '@tribune/agent-client/tenancy';
 import { optionalUint, text, toggle } from '../../flags/flag';
 import { formatFlag, isJson } from '../../flags/format-flag';
 import { tenancyFlags } from '../../flags/http-flags';
 import type { AnswerOf, HttpApi, ParametersOf } from '@tribune/http-api';
 import { addressOf } from '@tribune/http-api/address';
-import type { HttpClient } from '../../http/http-client';
 import { parseJson, printJson } from '../../json/exact-json';
-import { listedName } from '../../tenancy/tenancy';
 import type { Terminal } from '../../terminal/terminal';
 import { linesOf } from '../../output/printable';
 import { command } from '../command';
 import { CommandError, withContext, expectArguments } from '../../errors/command-error';
-import { valueOf, withoutSlash, type KvPair } from './key';
+import { withoutSlash } from './key';
 
 export const kvGet = command({
   usage: 'kv get [options] [KEY_OR_PREFIX]',

@@ -1,5 +1,5 @@
+import { isDefault } from '@tribune/agent-client/tenancy';
 import { CommandError } from '../../errors/command-error';
-import { isDefault } from '../../tenancy/tenancy';
 import type { KeyEntry } from './key-writer';
 
 type Part = 'namespace' | 'partition';

@@ -1,9 +1,9 @@
+import { HttpFailure } from '@tribune/agent-client/failure';
+import type { HttpClient } from '@tribune/agent-client/http-client';
+import { tenancyNamed, tenantParameters, type Tenancy } from '@tribune/agent-client/tenancy';
 import { foregroundClock, sleep } from '@tribune/platform/clock';
 import { withContext } from '../../errors/command-error';
-import { HttpFailure } from '../../http/failure';
-import type { HttpClient } from '../../http/http-client';
 import { printJson } from '../../json/exact-json';
-import { tenancyNamed, tenantParameters, type Tenancy } from '../../tenancy/tenancy';
 import { refuseLeadingSlash } from './key';
 
 export interface KeyEntry {

@@ -1,9 +1,4 @@
-import type { AnswerOf, HttpApi } from '@tribune/http-api';
 import { CommandError } from '../../errors/command-error';
-
-export type KvPair = AnswerOf<HttpApi['GET /v1/kv/{key}']>[number];
-
-export const valueOf = (pair: KvPair): Buffer => Buffer.from(pair.Value ?? '', 'base64');
 
 /** Removes one leading slash: `/a` reads `a`. */
 export const withoutSlash = (key: string): string => (key.startsWith('/') ? key.slice(1) : key);

@@ -1,8 +1,8 @@
+import type { HttpClient } from '@tribune/agent-client/http-client';
+import type { KvPair } from '@tribune/agent-client/kv-pair';
 import { CommandError } from '../../errors/command-error';
 import type { AnswerOf, HttpApi } from '@tribune/http-api';
-import type { HttpClient } from '../../http/http-client';
 import { queryKv } from './get';
-import type { KvPair } from './key';
 
 /** A revision, a time, or how long ago it was: the parameter of `/v1/kv` for it. */
 export const momentQuery = (text: string): { readonly revision: string } | { readonly at: string } =>

@@ -1,11 +1,11 @@
 import type { IncomingHttpHeaders } from 'node:http';
+import { unexpectedStatus } from '@tribune/agent-client/failure';
+import type { HttpClient } from '@tribune/agent-client/http-client';
+import type { KvPair } from '@tribune/agent-client/kv-pair';
 import { addressOf } from '@tribune/http-api/address';
 import { CommandError } from '../../errors/command-error';
-import { unexpectedStatus } from '../../http/failure';
-import type { HttpClient } from '../../http/http-client';
 import { parseJson } from '../../json/exact-json';
 import type { Advance } from '../../terminal/progress';
-import type { KvPair } from './key';
 
 const HIDDEN =
   'Error! The token may not read all of these keys. Use one with key:read for them, or pass -allow-partial';

@@ -1,3 +1,4 @@
+import { RESPONSE_MS } from '@tribune/agent-client/time-limits';
 import type { AnswerOf, HttpApi } from '@tribune/http-api';
 import { CommandError, expectArguments, withContext } from '../../errors/command-error';
 import { int, pairs, text, texts } from '../../flags/flag';
@@ -6,7 +7,6 @@ import { tenancyFlags } from '../../flags/http-flags';
 import { messageFlag } from '../../flags/message-flag';
 import { printJson } from '../../json/exact-json';
 import { columns } from '../../output/columns';
-import { RESPONSE_MS } from '../../http/time-limits';
 import { command } from '../command';
 
 type LeasedInstance = AnswerOf<HttpApi['PUT /v1/lease/register']>;

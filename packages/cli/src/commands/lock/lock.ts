@@ -1,18 +1,18 @@
+import type { HttpClient } from '@tribune/agent-client/http-client';
+import type { DistributedLock, LockOptions } from '@tribune/agent-client/locks/base-lock';
+import { LockStore } from '@tribune/agent-client/locks/lock-store';
+import { KILL_GRACE_MS, MONITOR_RETRIES } from '@tribune/agent-client/locks/lock-timing';
+import { Mutex } from '@tribune/agent-client/locks/mutex';
+import { Semaphore } from '@tribune/agent-client/locks/semaphore';
 import { foregroundClock } from '@tribune/platform';
 import { ProcessTree } from '@tribune/platform/system';
 import { Child, type ChildEnd } from '../../child/child';
 import { duration, int, text, toggle } from '../../flags/flag';
 import { tenancyFlags } from '../../flags/http-flags';
-import type { HttpClient } from '../../http/http-client';
 import type { Terminal } from '../../terminal/terminal';
 import { command } from '../command';
 import { CommandError, withContext } from '../../errors/command-error';
-import type { DistributedLock, LockOptions } from './base-lock';
 import { CommandGuard } from './command-guard';
-import { LockStore } from './lock-store';
-import { KILL_GRACE_MS, MONITOR_RETRIES } from './lock-timing';
-import { Mutex } from './mutex';
-import { Semaphore } from './semaphore';
 
 /** Exit code with `-child-exit-code` when the child failed. */
 const CHILD_FAILED = 2;

@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto';
+import type { HttpClient } from '@tribune/agent-client/http-client';
 import { timeLimit } from '@tribune/platform';
 import { messageOf } from '@tribune/platform/coded-error';
 import { withContext } from '../../errors/command-error';
-import type { HttpClient } from '../../http/http-client';
 import { printJson } from '../../json/exact-json';
 import type { Terminal } from '../../terminal/terminal';
 import { CallbackListener, type Callback } from './callback-listener';

@@ -1,10 +1,10 @@
 import { readFile } from 'node:fs/promises';
+import type { HttpClient } from '@tribune/agent-client/http-client';
 import { exactText } from '@tribune/formats/file-text';
 import { fileErrorText } from '@tribune/platform/file-error';
 import { CommandError, withContext } from '../../errors/command-error';
 import { pairs, text } from '../../flags/flag';
 import { tenancyFlags } from '../../flags/http-flags';
-import type { HttpClient } from '../../http/http-client';
 import { printJson } from '../../json/exact-json';
 import type { Terminal } from '../../terminal/terminal';
 import { command } from '../command';

@@ -1,6 +1,7 @@
+import { tokenFile, variable } from '@tribune/agent-client/settings';
+import { parseBool } from '@tribune/formats/go-flags';
 import { CommandError, withContext } from '../../errors/command-error';
-import { optionalToggle, parseBool } from '../../flags/flag';
-import { tokenFile, variable } from '../../http/settings';
+import { optionalToggle } from '../../flags/flag';
 import type { Terminal } from '../../terminal/terminal';
 import { command } from '../command';
 import { takeLogoutPage } from './logout-page';

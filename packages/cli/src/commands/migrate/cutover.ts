@@ -1,8 +1,8 @@
+import type { HttpClient } from '@tribune/agent-client/http-client';
 import { isFollower } from '@tribune/model';
 import { foregroundClock, sleep } from '@tribune/platform/clock';
 import { CommandError, usageError, withContext } from '../../errors/command-error';
 import { toggle } from '../../flags/flag';
-import type { HttpClient } from '../../http/http-client';
 import { linesOf } from '../../output/printable';
 import { command } from '../command';
 import { cutoverPlan, settledServers, type RaftServer } from './cutover-plan';

@@ -1,8 +1,8 @@
 import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import type { HttpClient } from '@tribune/agent-client/http-client';
 import { StateMachine, type ReadTables, type View } from '@tribune/state-store';
-import type { HttpClient } from '../../http/http-client';
 import { download, type SnapshotSummary } from '../snapshot';
 import { readSnapshot } from '../snapshots/snapshot-file';
 

@@ -1,7 +1,7 @@
+import { HttpFailure } from '@tribune/agent-client/failure';
+import type { HttpClient } from '@tribune/agent-client/http-client';
 import type { Difference } from '@tribune/consul-data';
 import { proxyDestination } from '@tribune/model';
-import { HttpFailure } from '../../http/failure';
-import type { HttpClient } from '../../http/http-client';
 import type { Event } from '../events/event-rows';
 import { PAGE_MAX } from '../events/read-events';
 import type { DatacenterState } from './datacenter-state';

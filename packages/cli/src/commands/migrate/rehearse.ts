@@ -1,6 +1,6 @@
+import { readSettings } from '@tribune/agent-client/settings';
 import { CommandError, expectArguments } from '../../errors/command-error';
 import { int, text, texts, toggle } from '../../flags/flag';
-import { readSettings } from '../../http/settings';
 import { linesOf } from '../../output/printable';
 import { command } from '../command';
 import { inspectServer, NO_DNS } from './rehearsal/consul-server';

@@ -1,6 +1,6 @@
+import type { HttpClient } from '@tribune/agent-client/http-client';
 import { isFollower } from '@tribune/model';
 import { withContext } from '../../errors/command-error';
-import type { HttpClient } from '../../http/http-client';
 
 /** What the API of a running datacenter tells about it, beyond its state. */
 export interface RunningCluster {

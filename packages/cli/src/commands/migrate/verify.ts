@@ -1,8 +1,8 @@
+import { HttpClient } from '@tribune/agent-client/http-client';
+import { readSettings } from '@tribune/agent-client/settings';
 import { compareStates, type Difference } from '@tribune/consul-data';
 import { usageError, withContext } from '../../errors/command-error';
 import { texts, toggle } from '../../flags/flag';
-import { HttpClient } from '../../http/http-client';
-import { readSettings } from '../../http/settings';
 import { linesOf } from '../../output/printable';
 import { command } from '../command';
 import { stateOfCluster, stateOfFile, type DatacenterState } from './datacenter-state';

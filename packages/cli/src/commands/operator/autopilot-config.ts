@@ -1,9 +1,9 @@
+import type { HttpClient } from '@tribune/agent-client/http-client';
 import { formatGoDuration, type AnswerOf, type HttpApi } from '@tribune/http-api';
 import { CommandError, withContext } from '../../errors/command-error';
 import { formatFlag, isJson } from '../../flags/format-flag';
 import { duration, type Flag, optionalToggle, optionalUint, text } from '../../flags/flag';
 import { messageFlag } from '../../flags/message-flag';
-import type { HttpClient } from '../../http/http-client';
 import { type JsonObject, printJson } from '../../json/exact-json';
 import { command } from '../command';
 

@@ -1,6 +1,7 @@
+import { parseBool } from '@tribune/formats/go-flags';
 import type { AnswerOf, HttpApi } from '@tribune/http-api';
 import { CommandError, expectArguments, withContext } from '../../errors/command-error';
-import { parseBool, text } from '../../flags/flag';
+import { text } from '../../flags/flag';
 import { formatFlag, isJson } from '../../flags/format-flag';
 import { messageFlag } from '../../flags/message-flag';
 import { parseFlags } from '../../flags/parse-flags';

@@ -1,9 +1,9 @@
+import type { HttpClient } from '@tribune/agent-client/http-client';
 import type { AnswerOf, HttpApi } from '@tribune/http-api';
 import { messageOf } from '@tribune/platform/coded-error';
 import { CommandError, withContext } from '../../errors/command-error';
 import { text, toggle } from '../../flags/flag';
 import { formatFlag, isJson } from '../../flags/format-flag';
-import type { HttpClient } from '../../http/http-client';
 import { printJson } from '../../json/exact-json';
 import { columns } from '../../output/columns';
 import { command } from '../command';

@@ -1,6 +1,6 @@
+import type { HttpClient } from '@tribune/agent-client/http-client';
 import { CommandError, withContext } from '../../errors/command-error';
 import { partitionFlag } from '../../flags/http-flags';
-import type { HttpClient } from '../../http/http-client';
 import { printJson } from '../../json/exact-json';
 import { known } from '../../json/known-members';
 import { command } from '../command';

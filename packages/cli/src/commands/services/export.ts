@@ -1,8 +1,8 @@
+import type { HttpClient } from '@tribune/agent-client/http-client';
 import { CommandError, withContext } from '../../errors/command-error';
 import { text } from '../../flags/flag';
 import { tenancyFlags } from '../../flags/http-flags';
 import { messageFlag } from '../../flags/message-flag';
-import type { HttpClient } from '../../http/http-client';
 import { printJson, type Json, type JsonObject } from '../../json/exact-json';
 import { command } from '../command';
 

@@ -1,9 +1,9 @@
+import { isDefault, tenancyNamed, tenantParameters, type Tenancy } from '@tribune/agent-client/tenancy';
 import { CommandError, withContext } from '../../errors/command-error';
 import { int, pairs, text, texts } from '../../flags/flag';
 import { tenancyFlags } from '../../flags/http-flags';
 import { messageFlag } from '../../flags/message-flag';
 import { type JsonObject, printJson } from '../../json/exact-json';
-import { isDefault, tenancyNamed, tenantParameters, type Tenancy } from '../../tenancy/tenancy';
 import { command } from '../command';
 
 export const servicesRegister = command({

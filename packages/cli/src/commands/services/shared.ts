@@ -1,10 +1,10 @@
+import type { Tenancy } from '@tribune/agent-client/tenancy';
 import type { Selectors } from '@tribune/http-api';
 import { CommandError, withContext } from '../../errors/command-error';
 import { text } from '../../flags/flag';
 import { partitionFlag } from '../../flags/http-flags';
 import { printJson } from '../../json/exact-json';
 import { columns } from '../../output/columns';
-import type { Tenancy } from '../../tenancy/tenancy';
 import { command, type Command } from '../command';
 
 /** A service of one cluster that another may use. */

@@ -1,10 +1,10 @@
 import { tmpdir } from 'node:os';
+import { HttpFailure } from '@tribune/agent-client/failure';
+import { HttpClient } from '@tribune/agent-client/http-client';
+import { readSettings } from '@tribune/agent-client/settings';
 import { readTextFile } from '@tribune/formats/file-text';
 import { foregroundClock, sleep } from '@tribune/platform';
 import { CommandError, expectArguments, withContext } from '../../errors/command-error';
-import { HttpFailure } from '../../http/failure';
-import { HttpClient } from '../../http/http-client';
-import { readSettings } from '../../http/settings';
 import { printJson } from '../../json/exact-json';
 import type { Terminal } from '../../terminal/terminal';
 import { command } from '../command';

@@ -1,12 +1,12 @@
 import { randomInt } from 'node:crypto';
 import { stat } from 'node:fs/promises';
 import { join, resolve } from 'node:path';
+import type { HttpClient } from '@tribune/agent-client/http-client';
+import { LockStore } from '@tribune/agent-client/locks/lock-store';
+import { Mutex } from '@tribune/agent-client/locks/mutex';
 import { foregroundClock, sleep } from '@tribune/platform';
 import { messageOf } from '@tribune/platform/coded-error';
-import type { HttpClient } from '../../http/http-client';
 import { withTemporaryPath } from '../../terminal/temporary-path';
-import { LockStore } from '../lock/lock-store';
-import { Mutex } from '../lock/mutex';
 import { saveVerified } from '../snapshot';
 import { bucketPlace } from './bucket-store';
 import type { ScheduleSettings } from './schedule-settings';

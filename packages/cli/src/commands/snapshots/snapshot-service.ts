@@ -1,6 +1,6 @@
 import { hostname } from 'node:os';
+import type { HttpClient } from '@tribune/agent-client/http-client';
 import { every, foregroundClock, type Timer } from '@tribune/platform/clock';
-import type { HttpClient } from '../../http/http-client';
 import { printJson } from '../../json/exact-json';
 import type { ScheduleSettings } from './schedule-settings';
 

@@ -1,7 +1,7 @@
+import { HttpFailure } from '@tribune/agent-client/failure';
+import type { HttpClient } from '@tribune/agent-client/http-client';
 import type { AnswerOf, HttpApi } from '@tribune/http-api';
 import { messageOf } from '@tribune/platform/coded-error';
-import { HttpFailure } from '../../http/failure';
-import type { HttpClient } from '../../http/http-client';
 
 /** A response, or the reason why there is none. */
 export type Reading<T> =

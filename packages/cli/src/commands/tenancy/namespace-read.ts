@@ -1,8 +1,8 @@
+import type { HttpClient } from '@tribune/agent-client/http-client';
 import type { AnswerOf, HttpApi } from '@tribune/http-api';
 import { expectArguments } from '../../errors/command-error';
 import { formatFlag, isJson } from '../../flags/format-flag';
 import { partitionFlag } from '../../flags/http-flags';
-import type { HttpClient } from '../../http/http-client';
 import { printJson } from '../../json/exact-json';
 import { columns } from '../../output/columns';
 import { command } from '../command';

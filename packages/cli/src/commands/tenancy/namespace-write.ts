@@ -1,9 +1,9 @@
+import { tenantParameters } from '@tribune/agent-client/tenancy';
 import { namespaceRecord } from '@tribune/http-api';
 import { optionalText, pairs, text, texts, toggle, type FlagValues } from '../../flags/flag';
 import { partitionFlag } from '../../flags/http-flags';
 import { messageFlag } from '../../flags/message-flag';
 import { printJson } from '../../json/exact-json';
-import { tenantParameters } from '../../tenancy/tenancy';
 import type { Link } from '../acl/objects';
 import { command } from '../command';
 import { readDefinition } from './definition-file';

@@ -1,8 +1,8 @@
+import type { HttpClient } from '@tribune/agent-client/http-client';
 import { partitionRecord } from '@tribune/http-api';
 import { expectArguments } from '../../errors/command-error';
 import { optionalText, optionalToggle, text, type FlagValues } from '../../flags/flag';
 import { messageFlag } from '../../flags/message-flag';
-import type { HttpClient } from '../../http/http-client';
 import { printJson } from '../../json/exact-json';
 import { command } from '../command';
 import { readDefinition } from './definition-file';

@@ -1,5 +1,5 @@
+import type { HttpClient } from '@tribune/agent-client/http-client';
 import { CommandError, expectArguments, usageError, withContext } from '../../errors/command-error';
-import type { HttpClient } from '../../http/http-client';
 
 /** Returns the only argument of a command. */
 export function onlyArgument(args: readonly string[], what: string): string {

@@ -1,3 +1,4 @@
+import type { HttpClient } from '@tribune/agent-client/http-client';
 import { splitHostPort } from '@tribune/platform/dial-error';
 import { PARTS, type Part } from '../../dns-contract/cases';
 import type { CheckOptions } from '../../dns-contract/contract-check';
@@ -8,7 +9,6 @@ import type * as RunningCluster from '../../dns-contract/running-cluster';
 import { DEFAULT_DOMAIN, OWN_DOMAIN } from '../../dns-contract/site';
 import { CommandError, usageError } from '../../errors/command-error';
 import { duration, text } from '../../flags/flag';
-import type { HttpClient } from '../../http/http-client';
 import type { Terminal } from '../../terminal/terminal';
 import { command, type Call } from '../command';
 

@@ -1,9 +1,9 @@
+import { HttpClient } from '@tribune/agent-client/http-client';
+import { readSettings } from '@tribune/agent-client/settings';
 import { messageOf } from '@tribune/platform/coded-error';
 import { joinHostPort } from '@tribune/platform/dial-error';
 import { CommandError } from '../../errors/command-error';
 import { text, type Flag } from '../../flags/flag';
-import { HttpClient } from '../../http/http-client';
-import { readSettings } from '../../http/settings';
 import { ipAddressOf, splitAddress } from '../../network/address';
 import type { Terminal } from '../../terminal/terminal';
 

@@ -1,6 +1,6 @@
+import { parseAddress } from '@tribune/agent-client/address';
 import { CommandError, withContext } from '../../errors/command-error';
 import { text } from '../../flags/flag';
-import { parseAddress } from '../../http/address';
 import { DEFAULT_PORTS, isOpen } from '../../network/open-ports';
 import { command } from '../command';
 

@@ -1,7 +1,7 @@
+import { HttpFailure } from '@tribune/agent-client/failure';
+import type { HttpClient } from '@tribune/agent-client/http-client';
 import type { Member } from '@tribune/model';
 import { withContext } from '../../errors/command-error';
-import { HttpFailure } from '../../http/failure';
-import type { HttpClient } from '../../http/http-client';
 
 /** What the API of a running datacenter tells about its agents. */
 export interface Running {

@@ -1,11 +1,11 @@
+import { tenancyOf } from '@tribune/agent-client/tenancy';
+import { parseBool } from '@tribune/formats/go-flags';
 import { addressOf } from '@tribune/http-api/address';
 import { messageOf } from '@tribune/platform/coded-error';
 import { watchedValue } from '@tribune/model/watched-value';
 import { CommandError } from '../../errors/command-error';
-import { parseBool } from '../../flags/flag';
 import type { WatchQuery } from '../../http/follow';
 import type { Json } from '../../json/exact-json';
-import { tenancyOf } from '../../tenancy/tenancy';
 
 /** The flags that say what to watch. */
 export interface WatchFlags {

@@ -1,8 +1,8 @@
+import type { HttpClient } from '@tribune/agent-client/http-client';
 import { CommandError, withContext } from '../../../errors/command-error';
 import { text } from '../../../flags/flag';
 import { tenancyFlags } from '../../../flags/http-flags';
 import { messageFlag } from '../../../flags/message-flag';
-import type { HttpClient } from '../../../http/http-client';
 import { command } from '../../command';
 import { policyFrom, policyId, policyNamed } from '../find-id';
 import { LISTED_POLICY, POLICY, type Policy } from '../objects';

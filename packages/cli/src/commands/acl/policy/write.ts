@@ -1,10 +1,10 @@
 import type { Readable } from 'node:stream';
+import type { HttpClient } from '@tribune/agent-client/http-client';
 import { hclText } from '@tribune/formats/file-text';
 import { CommandError, usageError, withContext } from '../../../errors/command-error';
 import { optionalText, text, texts, toggle } from '../../../flags/flag';
 import { tenancyFlags } from '../../../flags/http-flags';
 import { messageFlag } from '../../../flags/message-flag';
-import type { HttpClient } from '../../../http/http-client';
 import { bodyOf } from '../../../json/known-members';
 import { readValue } from '../../../terminal/read-argument';
 import { command } from '../../command';

@@ -1,8 +1,8 @@
+import type { HttpClient } from '@tribune/agent-client/http-client';
 import { CommandError, usageError, withContext } from '../../../errors/command-error';
 import { text, toggle } from '../../../flags/flag';
 import { tenancyFlags } from '../../../flags/http-flags';
 import { messageFlag } from '../../../flags/message-flag';
-import type { HttpClient } from '../../../http/http-client';
 import { bodyOf } from '../../../json/known-members';
 import { command } from '../../command';
 import { changedTemplates, refuseMixedTemplates } from '../changed-templates';

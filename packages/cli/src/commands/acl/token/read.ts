@@ -1,9 +1,9 @@
+import type { HttpClient } from '@tribune/agent-client/http-client';
 import { CommandError, withContext } from '../../../errors/command-error';
 import { text, toggle } from '../../../flags/flag';
 import { formatFlag } from '../../../flags/format-flag';
 import { tenancyFlags } from '../../../flags/http-flags';
 import { messageFlag } from '../../../flags/message-flag';
-import type { HttpClient } from '../../../http/http-client';
 import { printJson } from '../../../json/exact-json';
 import { command } from '../../command';
 import { tokenAccessor } from '../find-id';

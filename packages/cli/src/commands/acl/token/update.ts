@@ -1,8 +1,8 @@
+import type { HttpClient } from '@tribune/agent-client/http-client';
 import { CommandError, withContext } from '../../../errors/command-error';
 import { text, toggle, type FlagValues } from '../../../flags/flag';
 import { tenancyFlags } from '../../../flags/http-flags';
 import { messageFlag } from '../../../flags/message-flag';
-import type { HttpClient } from '../../../http/http-client';
 import { bodyOf } from '../../../json/known-members';
 import type { Terminal } from '../../../terminal/terminal';
 import { command } from '../../command';

@@ -1,5 +1,5 @@
+import type { HttpClient } from '@tribune/agent-client/http-client';
 import { withContext } from '../../../errors/command-error';
-import type { HttpClient } from '../../../http/http-client';
 import type { JsonObject } from '../../../json/exact-json';
 
 /** Logs requests to the admin interface as the configuration entry `proxy-defaults` says, otherwise to the file. */

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { isIPv6 } from 'node:net';
 import { join } from 'node:path';
+import type { HttpClient } from '@tribune/agent-client/http-client';
 import { CommandError, withContext } from '../../../errors/command-error';
-import type { HttpClient } from '../../../http/http-client';
 import type { Terminal } from '../../../terminal/terminal';
 import { ipAddressOf, splitAddress } from '../../../network/address';
 import type { BootstrapOptions } from './bootstrap/bootstrap';

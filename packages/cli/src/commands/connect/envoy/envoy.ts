@@ -1,11 +1,11 @@
+import type { HttpClient } from '@tribune/agent-client/http-client';
+import { readSettings } from '@tribune/agent-client/settings';
+import { tenancyOf } from '@tribune/agent-client/tenancy';
 import { addressOf } from '@tribune/http-api/address';
 import { CommandError, withContext } from '../../../errors/command-error';
 import type { FlagValues } from '../../../flags/flag';
 import { tenancyFlags } from '../../../flags/http-flags';
-import type { HttpClient } from '../../../http/http-client';
-import { readSettings } from '../../../http/settings';
 import { printJson, type JsonObject } from '../../../json/exact-json';
-import { tenancyOf } from '../../../tenancy/tenancy';
 import type { Terminal } from '../../../terminal/terminal';
 import { command } from '../../command';
 import { adminAccessLog } from './access-log';

@@ -1,6 +1,6 @@
+import type { HttpClient } from '@tribune/agent-client/http-client';
 import type { AnswerOf, HttpApi } from '@tribune/http-api';
 import { CommandError, withContext } from '../../../errors/command-error';
-import type { HttpClient } from '../../../http/http-client';
 
 type AgentService = AnswerOf<HttpApi['GET /v1/agent/service/{id}']>;
 /** Registered with this agent, or with another node. */

@@ -1,9 +1,10 @@
+import type { HttpClient } from '@tribune/agent-client/http-client';
+import { tenancyNamed, type Tenancy } from '@tribune/agent-client/tenancy';
+import { longPoll } from '@tribune/agent-client/time-limits';
 import { settingIn, type AnswerOf, type HttpApi } from '@tribune/http-api';
 import { addressOf } from '@tribune/http-api/address';
-import type { HttpClient } from '../../../http/http-client';
 import type { JsonObject } from '../../../json/exact-json';
 import { repeated, type RepeatOptions } from '../../../http/repeated';
-import { longPoll } from '../../../http/time-limits';
 import {
   inboundDefaults,
   UPSTREAM_CONNECT_MS,
@@ -11,7 +12,6 @@ import {
   type ProxyConfiguration,
   type Upstream,
 } from '../../../proxy/configuration';
-import { tenancyNamed, type Tenancy } from '../../../tenancy/tenancy';
 
 type AgentService = AnswerOf<HttpApi['GET /v1/agent/service/{id}']>;
 export type RegisteredProxy = Pick<AgentService, 'Kind' | 'Address' | 'Port' | 'Proxy'> & Tenancy;

@@ -1,6 +1,6 @@
+import { HttpFailure } from '@tribune/agent-client/failure';
+import type { HttpClient } from '@tribune/agent-client/http-client';
 import { messageOf, sleep, type Clock, type Logger } from '@tribune/platform';
-import { HttpFailure } from '../../../http/failure';
-import type { HttpClient } from '../../../http/http-client';
 import type { HostPort } from '../../../network/address';
 
 /** Three times in the TTL of the check. */

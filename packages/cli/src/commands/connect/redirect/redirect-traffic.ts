@@ -1,10 +1,10 @@
 import { execFileSync } from 'node:child_process';
 import { isIP } from 'node:net';
+import type { HttpClient } from '@tribune/agent-client/http-client';
 import { settingIn } from '@tribune/http-api';
 import { CommandError, withContext } from '../../../errors/command-error';
 import { int, text, texts, toggle, type FlagValues } from '../../../flags/flag';
 import { tenancyFlags } from '../../../flags/http-flags';
-import type { HttpClient } from '../../../http/http-client';
 import { command } from '../../command';
 import { splitAddress } from '../../../network/address';
 import { findAgent } from '../envoy/agent-address';

@@ -1,8 +1,8 @@
+import type { HttpClient } from '@tribune/agent-client/http-client';
+import type { HttpSettings } from '@tribune/agent-client/settings';
 import type { RehearsalOptions } from '@tribune/launcher';
 import { splitHostPort } from '@tribune/platform/dial-error';
 import { CommandError, withContext } from '../../../errors/command-error';
-import type { HttpClient } from '../../../http/http-client';
-import type { HttpSettings } from '../../../http/settings';
 import { ANONYMOUS } from './callers';
 import type { DnsSettings } from './dns-answers';
 

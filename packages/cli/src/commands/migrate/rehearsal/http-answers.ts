@@ -1,6 +1,6 @@
 import { text } from 'node:stream/consumers';
+import type { HttpClient } from '@tribune/agent-client/http-client';
 import { timeoutSignal } from '@tribune/platform/clock';
-import type { HttpClient } from '../../../http/http-client';
 import { parseJson, type Json, type JsonObject } from '../../../json/exact-json';
 import { printable } from '../../../output/printable';
 import type { Answer, HttpQuestion } from './question';

@@ -1,9 +1,9 @@
+import { parseAddress } from '@tribune/agent-client/address';
+import { HttpClient } from '@tribune/agent-client/http-client';
+import type { HttpSettings } from '@tribune/agent-client/settings';
 import { withRehearsalServer, type RehearsalServer } from '@tribune/launcher';
 import { foregroundClock, sleep } from '@tribune/platform/clock';
 import { CommandError, withContext } from '../../../errors/command-error';
-import { parseAddress } from '../../../http/address';
-import { HttpClient } from '../../../http/http-client';
-import type { HttpSettings } from '../../../http/settings';
 import { withProgress } from '../../../terminal/progress';
 import type { Terminal } from '../../../terminal/terminal';
 import { stateOfCluster, type DatacenterState } from '../datacenter-state';

@@ -1,11 +1,11 @@
+import { parseWholeJson as parseJson } from '@tribune/http-api/exact-json';
 import { sleep, type Clock } from '@tribune/platform';
-import { HttpFailure, isUnanswered } from '../../http/failure';
+import { HttpFailure, isUnanswered } from '../failure';
 import type { ParametersOf } from '@tribune/http-api';
 import { addressOf } from '@tribune/http-api/address';
-import type { HttpClient } from '../../http/http-client';
-import { longPoll, RESPONSE_MS } from '../../http/time-limits';
-import { parseJson } from '../../json/exact-json';
-import type { KvPair } from '../kv/key';
+import type { HttpClient } from '../http-client';
+import { longPoll, RESPONSE_MS } from '../time-limits';
+import type { KvPair } from '../kv-pair';
 import { MONITOR_RETRY_MS, WAIT_MS } from './lock-timing';
 
 export interface Snapshot {

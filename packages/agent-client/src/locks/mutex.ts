@@ -1,6 +1,6 @@
 import { sleep } from '@tribune/platform';
-import type { HttpClient } from '../../http/http-client';
-import type { KvPair } from '../kv/key';
+import type { HttpClient } from '../http-client';
+import type { KvPair } from '../kv-pair';
 import { BaseLock, type Attempt } from './base-lock';
 import type { LockOptions } from './base-lock';
 import type { LockStore, Snapshot } from './lock-store';

@@ -1,4 +1,4 @@
-import { SESSION_TTL_MS, type SessionTiming } from '../../http/session';
+import { SESSION_TTL_MS, type SessionTiming } from '../session';
 
 /** The time between SIGTERM and SIGKILL, as in Consul. */
 export const KILL_GRACE_MS = 5_000;

@@ -1,10 +1,10 @@
 import { exactText } from '@tribune/formats/file-text';
+import { parseBool } from '@tribune/formats/go-flags';
 import { fileErrorText } from '@tribune/platform/file-error';
 import { expectedServer } from '@tribune/platform/http';
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { ConnectionOptions } from 'node:tls';
-import { parseBool } from '../flags/flag';
 import { type AgentAddress, parseAddress } from './address';
 
 export interface TlsSettings {

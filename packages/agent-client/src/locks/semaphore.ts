@@ -1,6 +1,6 @@
-import type { HttpClient } from '../../http/http-client';
-import { printJson } from '../../json/exact-json';
-import { valueOf, type KvPair } from '../kv/key';
+import { printJson } from '@tribune/http-api/exact-json';
+import type { HttpClient } from '../http-client';
+import { valueOf, type KvPair } from '../kv-pair';
 import { BaseLock, type Attempt } from './base-lock';
 import type { LockOptions } from './base-lock';
 import type { LockStore, Snapshot } from './lock-store';

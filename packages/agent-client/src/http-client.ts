@@ -3,6 +3,7 @@ import { Readable } from 'node:stream';
 import { urlToHttpOptions } from 'node:url';
 import type { Address, AnswerOf, HttpApi, OperationName, ParametersOf } from '@tribune/http-api';
 import { addressOf } from '@tribune/http-api/address';
+import { parseWholeJson as parseJson } from '@tribune/http-api/exact-json';
 import { joinHostPort } from '@tribune/platform/dial-error';
 import {
   proxyOf,
@@ -14,8 +15,7 @@ import {
   type RequestBody,
 } from '@tribune/platform/http';
 import { SystemTimer } from '@tribune/platform/clock';
-import { parseJson } from '../json/exact-json';
-import { tenancyNamed, type Tenancy } from '../tenancy/tenancy';
+import { tenancyNamed, type Tenancy } from './tenancy';
 import { connectionError, unexpectedStatus } from './failure';
 import { tlsOptions, type HttpSettings } from './settings';
 

@@ -1,8 +1,8 @@
+import type { JsonValue as Json } from '@tribune/http-api/exact-json';
 import { sleep } from '@tribune/platform';
-import { isUnanswered } from '../../http/failure';
-import type { HttpClient } from '../../http/http-client';
-import { RenewedSession } from '../../http/session';
-import type { Json } from '../../json/exact-json';
+import { isUnanswered } from '../failure';
+import type { HttpClient } from '../http-client';
+import { RenewedSession } from '../session';
 import type { LockStore, Snapshot } from './lock-store';
 import { lockTiming, MONITOR_RETRY_MS, WAIT_MS, type LockTiming } from './lock-timing';
 

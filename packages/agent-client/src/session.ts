@@ -1,6 +1,6 @@
 import { setMaxListeners } from 'node:events';
+import { printJson, type JsonValue as Json } from '@tribune/http-api/exact-json';
 import { sleep, type Clock } from '@tribune/platform';
-import { printJson, type Json } from '../json/exact-json';
 import { HttpFailure } from './failure';
 import type { HttpClient } from './http-client';
 import { RESPONSE_MS } from './time-limits';
