@@ -475,15 +475,15 @@ importers:
       '@tribune/platform':
         specifier: workspace:*
         version: link:../platform
+      '@tribune/snapshots':
+        specifier: workspace:*
+        version: link:../snapshots
       '@tribune/state-store':
         specifier: workspace:*
         version: link:../state-store
       '@tribune/tenancy':
         specifier: workspace:*
         version: link:../tenancy
-      age-encryption:
-        specifier: 0.3.1
-        version: 0.3.1
       diff:
         specifier: 10.0.1
         version: 10.0.1
@@ -1436,6 +1436,33 @@ importers:
       koffi:
         specifier: 3.5.1
         version: 3.5.1
+
+  packages/snapshots:
+    dependencies:
+      '@tribune/agent-client':
+        specifier: workspace:*
+        version: link:../agent-client
+      '@tribune/cloud':
+        specifier: workspace:*
+        version: link:../cloud
+      '@tribune/config':
+        specifier: workspace:*
+        version: link:../config
+      '@tribune/consul-data':
+        specifier: workspace:*
+        version: link:../consul-data
+      '@tribune/formats':
+        specifier: workspace:*
+        version: link:../formats
+      '@tribune/http-api':
+        specifier: workspace:*
+        version: link:../http-api
+      '@tribune/platform':
+        specifier: workspace:*
+        version: link:../platform
+      age-encryption:
+        specifier: 0.3.1
+        version: 0.3.1
 
   packages/state-store:
     dependencies:

@@ -2,7 +2,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { age } from '../src/commands/snapshots/age';
+import { age } from '@tribune/snapshots/encryption/age';
 import { CliAgent } from './cli-agent';
 
 let agent: CliAgent;

@@ -2,6 +2,7 @@ import { stat } from 'node:fs/promises';
 import type { HttpClient } from '@tribune/agent-client/http-client';
 import type { AnswerOf, HttpApi } from '@tribune/http-api';
 import { addressOf } from '@tribune/http-api/address';
+import { counted } from '@tribune/snapshots/download';
 import { CommandError, withContext } from '../errors/command-error';
 import { toggle } from '../flags/flag';
 import { messageFlag } from '../flags/message-flag';
@@ -9,7 +10,7 @@ import { columns } from '../output/columns';
 import { withProgress } from '../terminal/progress';
 import type { Terminal } from '../terminal/terminal';
 import { command } from './command';
-import { counted, withSnapshotOf } from './snapshot';
+import { withSnapshotOf } from './snapshot';
 import { identityFlags } from './snapshots/encryption-flags';
 import { openSnapshot, type SnapshotFile } from './snapshots/snapshot-file';
 

@@ -1,4 +1,3 @@
-import { Transform } from 'node:stream';
 import { every, foregroundClock } from '@tribune/platform/clock';
 import { readableBytes } from '../output/readable-bytes';
 import type { Terminal } from './terminal';
@@ -45,12 +44,3 @@ export function progressText({ title, unit, total }: Work, done: number, elapsed
   if (done >= total) return `${share}, waiting for the servers after ${Math.floor(elapsedMs / 1000)}s`;
   return `${share}, ${Math.ceil((elapsedMs * (total - done)) / done / 1000)}s left`;
 }
-
-/** A stream that passes bytes on and counts them. */
-export const counting = (advance: Advance): Transform =>
-  new Transform({
-    transform(chunk: Buffer, _encoding, done) {
-      advance(chunk.length);
-      done(null, chunk);
-    },
-  });

@@ -2,8 +2,8 @@ import { mkdtemp, rm } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import type { HttpClient } from '@tribune/agent-client/http-client';
+import { download, type SnapshotSummary } from '@tribune/snapshots/download';
 import { StateMachine, type ReadTables, type View } from '@tribune/state-store';
-import { download, type SnapshotSummary } from '../snapshot';
 import { readSnapshot } from '../snapshots/snapshot-file';
 
 /** The whole state of a datacenter of Tribune or Consul, in memory. */

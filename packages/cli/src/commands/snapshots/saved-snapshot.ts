@@ -4,13 +4,13 @@ import { tmpdir } from 'node:os';
 import { join, posix } from 'node:path';
 import type { Readable } from 'node:stream';
 import { pipeline } from 'node:stream/promises';
+import { withTemporaryPath } from '@tribune/platform/temporary-path';
+import { bucketStoreAt } from '@tribune/snapshots/stores/bucket-store';
+import { s3Environment, S3Store, type S3Settings } from '@tribune/snapshots/stores/s3-store';
+import { originsIn, type StoreOrigins } from '@tribune/snapshots/stores/snapshot-clusters';
+import { FolderStore, savedAtMs, type SnapshotStore } from '@tribune/snapshots/stores/snapshot-store';
 import { CommandError, withContext } from '../../errors/command-error';
-import { withTemporaryPath } from '../../terminal/temporary-path';
-import { bucketStoreAt } from './bucket-store';
-import { s3Environment, S3Store, type S3Settings } from './s3-store';
-import { originsIn, type StoreOrigins } from './snapshot-clusters';
 import { ageText, contentsOf, type SnapshotContents } from './snapshot-contents';
-import { FolderStore, savedAtMs, type SnapshotStore } from './snapshot-store';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 

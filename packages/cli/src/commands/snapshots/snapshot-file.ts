@@ -4,14 +4,11 @@ import { dirname, join } from 'node:path';
 import type * as ConsulDataModule from '@tribune/consul-data';
 import type * as LauncherModule from '@tribune/launcher';
 import { fileErrorText } from '@tribune/platform/file-error';
+import { LARGE_READS, type SnapshotSummary } from '@tribune/snapshots/download';
+import { decrypted, isEncrypted } from '@tribune/snapshots/encryption/encrypted-snapshot';
 import { CommandError, withContext } from '../../errors/command-error';
-import type { SnapshotSummary } from '../snapshot';
-import { decrypted, isEncrypted } from './encrypted-snapshot';
 
 type Use = (chunk: Uint8Array) => void;
-
-/** Each read is a job for another thread, so Node's small pieces would cost more than their checksums. */
-export const LARGE_READS = { highWaterMark: 512 * 1024 };
 
 export interface SnapshotFile {
   readonly path: string;

@@ -1,14 +1,14 @@
 import { messageOf } from '@tribune/platform/coded-error';
+import { identitiesIn } from '@tribune/snapshots/encryption/age-keys';
+import { savedAtMs } from '@tribune/snapshots/stores/snapshot-store';
 import { CommandError } from '../../errors/command-error';
 import { int } from '../../flags/flag';
 import { columns } from '../../output/columns';
 import { command } from '../command';
 import { fileOf } from '../snapshot';
-import { identitiesIn } from './age-keys';
 import { identityFlags } from './encryption-flags';
 import { originsAt, storeAt, withStored } from './saved-snapshot';
 import { ageText, contentsOf } from './snapshot-contents';
-import { savedAtMs } from './snapshot-store';
 
 export const snapshotList = command({
   usage: 'snapshot list [options] PLACE',

@@ -1,6 +1,6 @@
 import { createReadStream } from 'node:fs';
 import { messageOf } from '@tribune/platform/coded-error';
-import { readLabel, type SnapshotLabel } from './encrypted-snapshot';
+import { readLabel, type SnapshotLabel } from '../encryption/encrypted-snapshot';
 import { continues, labelOf, originsIn } from './snapshot-clusters';
 import { savedAtMs, type SnapshotStore } from './snapshot-store';
 

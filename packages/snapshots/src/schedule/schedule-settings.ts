@@ -3,13 +3,11 @@ import { join } from 'node:path';
 import { hclText } from '@tribune/formats/file-text';
 import { parseGoDuration } from '@tribune/http-api/duration';
 import { messageOf } from '@tribune/platform/coded-error';
+import { CommandError } from '@tribune/platform/command-error';
 import { fileErrorText } from '@tribune/platform/file-error';
-import { CommandError } from '../../errors/command-error';
-import type { FlagValues } from '../../flags/flag';
-import { recipientsOf } from './age-keys';
-import type { BucketSettings } from './bucket-store';
-import { settingFlags, type scheduleFlags } from './schedule-flags';
-import { s3Environment, type S3Settings } from './s3-store';
+import { recipientsOf, type RecipientFlags } from '../encryption/age-keys';
+import type { BucketSettings } from '../stores/bucket-store';
+import { s3Environment, type S3Settings } from '../stores/s3-store';
 
 type Given = Readonly<Record<string, unknown>>;
 
@@ -34,6 +32,14 @@ export interface ScheduleSettings {
   readonly api: Given;
 }
 
+export interface ScheduleFlags extends RecipientFlags {
+  readonly 'config-file': readonly string[];
+  readonly 'config-dir': readonly string[];
+  readonly 'login-meta': Iterable<readonly [string, string]>;
+  /** The values of the other flags, by the places of the same settings in a file. */
+  readonly settings: readonly (readonly [place: string, value: unknown])[];
+}
+
 /** Members of `snapshot_agent` that say how to reach an agent, and the flags that mean the same. */
 const API_FLAGS: Readonly<Record<string, string>> = {
   http_addr: 'http-addr',
@@ -50,7 +56,7 @@ const STORES = ['aws_storage.s3_bucket', 'azure_blob_storage.container_name', 'g
 
 /** Flags win over files, later files over earlier ones. */
 export function readScheduleSettings(
-  flags: FlagValues<typeof scheduleFlags>,
+  flags: ScheduleFlags,
   env: Readonly<Record<string, string | undefined>>,
   warn: (line: string) => void,
 ): ScheduleSettings {
@@ -71,10 +77,7 @@ export function readScheduleSettings(
     recipients = snapshotRecipients(block) ?? recipients;
     for (const [place, value] of membersOf(block)) given.set(place, value);
   }
-  for (const [name, { place }] of Object.entries(settingFlags)) {
-    const value = flags[name as keyof typeof settingFlags];
-    if (value !== undefined) given.set(place, value);
-  }
+  for (const [place, value] of flags.settings) if (value !== undefined) given.set(place, value);
   const text = (place: string, otherwise = ''): string => String(given.get(place) || otherwise);
   const [first, second] = STORES.filter((place) => text(place) !== '');
   if (second !== undefined) throw new CommandError(`${first} cannot be combined with ${second}`);

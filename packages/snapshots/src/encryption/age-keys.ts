@@ -1,8 +1,8 @@
 /** Reads the public keys (recipients) and private keys (identities) of the `age` format. No message repeats a private key. */
 import { readFileSync } from 'node:fs';
 import { commentedText } from '@tribune/formats/file-text';
+import { CommandError } from '@tribune/platform/command-error';
 import { fileErrorText } from '@tribune/platform/file-error';
-import { CommandError } from '../../errors/command-error';
 import { age } from './age';
 
 interface GivenKey {
@@ -11,7 +11,7 @@ interface GivenKey {
   readonly text: string;
 }
 
-interface RecipientFlags {
+export interface RecipientFlags {
   readonly recipient: readonly string[];
   readonly 'recipients-file': readonly string[];
 }

@@ -1,7 +1,7 @@
 import { hostname } from 'node:os';
 import type { HttpClient } from '@tribune/agent-client/http-client';
+import { printJson } from '@tribune/http-api/exact-json';
 import { every, foregroundClock, type Timer } from '@tribune/platform/clock';
-import { printJson } from '../../json/exact-json';
 import type { ScheduleSettings } from './schedule-settings';
 
 /** While this command runs, it says so three times in this time. */

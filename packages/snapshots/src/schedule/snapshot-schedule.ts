@@ -6,13 +6,13 @@ import { LockStore } from '@tribune/agent-client/locks/lock-store';
 import { Mutex } from '@tribune/agent-client/locks/mutex';
 import { foregroundClock, sleep } from '@tribune/platform';
 import { messageOf } from '@tribune/platform/coded-error';
-import { withTemporaryPath } from '../../terminal/temporary-path';
-import { saveVerified } from '../snapshot';
-import { bucketPlace } from './bucket-store';
+import { withTemporaryPath } from '@tribune/platform/temporary-path';
+import { bucketPlace } from '../stores/bucket-store';
+import { saveVerified } from '../download';
 import type { ScheduleSettings } from './schedule-settings';
-import { labelOfFile, type SnapshotRetention } from './snapshot-retention';
+import { labelOfFile, type SnapshotRetention } from '../stores/snapshot-retention';
 import type { SnapshotService } from './snapshot-service';
-import { newSnapshotName, savedAtMs, type SnapshotStore } from './snapshot-store';
+import { newSnapshotName, savedAtMs, type SnapshotStore } from '../stores/snapshot-store';
 
 /** The agent may be starting, or the cluster may have no leader. */
 const RETRY_MS = 5_000;

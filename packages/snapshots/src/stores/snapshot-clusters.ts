@@ -1,5 +1,5 @@
 import type * as ConsulDataModule from '@tribune/consul-data';
-import { readLabel, type SnapshotLabel } from './encrypted-snapshot';
+import { readLabel, type SnapshotLabel } from '../encryption/encrypted-snapshot';
 import type { SnapshotStore } from './snapshot-store';
 
 /** The snapshots in a store that one cluster has made. */
