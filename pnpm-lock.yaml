@@ -1036,6 +1036,9 @@ importers:
       '@tribune/replica':
         specifier: workspace:*
         version: link:../replica
+      '@tribune/snapshots':
+        specifier: workspace:*
+        version: link:../snapshots
       '@tribune/state-store':
         specifier: workspace:*
         version: link:../state-store
@@ -1460,6 +1463,9 @@ importers:
       '@tribune/platform':
         specifier: workspace:*
         version: link:../platform
+      '@tribune/protocol':
+        specifier: workspace:*
+        version: link:../protocol
       age-encryption:
         specifier: 0.3.1
         version: 0.3.1

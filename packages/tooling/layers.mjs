@@ -6,7 +6,7 @@ export const LAYERS = {
     ['processes'],
     ['pieces'],
     ['node'],
-    ['access', 'rehearsal', 'snapshots'],
+    ['access', 'rehearsal'],
     ['composition'],
     ['channel'],
     ['options'],

@@ -34,7 +34,7 @@ function wordsIn(directory: string): readonly ReadonlySet<string>[] {
     .map((code) => new Set(code.match(/\w+/g)));
 }
 
-const READERS = ['config', 'launcher', 'automation', 'enrolment'];
+const READERS = ['config', 'launcher', 'automation', 'enrolment', 'snapshots'];
 const files = READERS.flatMap((name) => wordsIn(join(__dirname, '../..', name, 'src')));
 const machine = testMachine('eth0 10.1.2.3/16');
 const load = (hcl: string) => loadConfig(parseFlags(['-dev', '-hcl', 'acl { enabled = true }', '-hcl', hcl]), machine);

@@ -151,6 +151,13 @@ async function bundle(folder) {
     outdir: folder,
     plugins: [sharedPackages(exported), ownFile, commandFile, koffi, plugin],
   });
+  const snapshots = { 'snapshot-agent': join(packages, 'snapshots/src/beside-server/main.ts') };
+  await build({
+    ...options,
+    entryPoints: snapshots,
+    outdir: folder,
+    plugins: [sharedPackages(exported), koffi, plugin],
+  });
   await buildParts(options, folder);
   const assistant = join(packages, 'cli/src/assistant/server.ts');
   await build({ ...options, entryPoints: { assistant }, outdir: folder });

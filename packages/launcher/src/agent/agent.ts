@@ -21,7 +21,6 @@ import { ConditionalComponent } from '../components/conditional-component';
 import { InlineComponent } from '../components/component';
 import type { Component } from '../components/component';
 import { certificateMetric } from '../composition/certificate-metric';
-import type * as SnapshotModule from '../snapshots/snapshot-process';
 import { Supervisor } from '../supervisor/supervisor';
 import type {
   AgentHooks,
@@ -37,6 +36,7 @@ import type { AgentIdentity } from '../options/identity';
 import { ExpiryWarnings } from './expiry-warnings';
 import { joinPool, rejoinPool } from './join';
 import { Reloader } from './reloader';
+import type * as SnapshotModule from './snapshot-component';
 import type { Attachment } from '../node/component/attachment';
 import type { LocalNode } from '../node/local-node';
 import { nodeOf } from './node-role';
@@ -184,8 +184,8 @@ export class Agent {
   private snapshots(): Component {
     const { config, ports, composition } = this;
     // Few agents have it.
-    const { SnapshotProcess } = require('../snapshots/snapshot-process') as typeof SnapshotModule;
-    return new SnapshotProcess(config, {
+    const { snapshotComponent } = require('./snapshot-component') as typeof SnapshotModule;
+    return snapshotComponent(config, {
       ...{ clock: ports.clock, logger: ports.logger.child('snapshot-agent'), dataPath: this.dataPath },
       ...{ api: () => this.node.api(), secret: () => composition.secret() },
       // DNS is not ready while its token is rejected, and backups must not wait for that.

@@ -7,6 +7,8 @@ import type { Launch, SimProcess } from './process';
 /** An installed program returns its exit code, or nothing if it hangs. */
 export type Program = () => number | undefined;
 
+type Programs = Record<'runProgram' | 'runCommandLine', () => Promise<number>>;
+
 export const NODE = '/usr/bin/node';
 const RUN_MS = 5;
 
@@ -39,7 +41,7 @@ export class Children {
   readonly kill = (pid: number, signal: string): void =>
     void this.owner.after(0, () => this.running.get(Math.abs(pid))?.(null, signal));
 
-  /** Runs the command line of the parent's build, as a server does for its scheduled snapshots. */
+  /** Runs a server's snapshot agent. In the previous release, that is a command of the parent's build. */
   private runTribune(words: readonly string[], env: Launch['env']): EventEmitter {
     const { owner } = this;
     const args = words.slice(1 + words.findIndex((word) => word.endsWith('/tribune.js')));
@@ -48,8 +50,10 @@ export class Children {
     const child = Object.assign(new EventEmitter(), { pid: ++this.lastPid, exitCode: null, signalCode: null, kill });
     let exitCode = 1;
     const run = async (): Promise<void> => {
-      const main = join(owner.launch.checkout, 'packages/cli/dist/main.js');
-      exitCode = await started.require<{ runCommandLine(): Promise<number> }>(main).runCommandLine();
+      const load = (path: string) => started.require<Programs>(join(owner.launch.checkout, 'packages', path));
+      exitCode = await (args.at(-1)?.endsWith('/beside-server/main.js')
+        ? load('snapshots/dist/beside-server/program.js').runProgram()
+        : load('cli/dist/main.js').runCommandLine());
       started.kill();
     };
     owner.adopt(started);

@@ -15,9 +15,19 @@ import {
   type Timer,
 } from '@tribune/platform';
 import { requestOwnApi, type ApiAddress } from '@tribune/protocol';
-import type { Component } from '../components/component';
-import { ProcessComponent } from '../components/process-component';
-import { SecretHolder } from '../components/secret-holder';
+
+interface Program {
+  readonly name: string;
+  /** The script that Node runs. */
+  readonly main: string;
+  readonly folder: string;
+  readonly env: () => NodeJS.ProcessEnv;
+}
+
+interface Process {
+  start(failed: (reason: Error) => void): Promise<void>;
+  stop(): Promise<void>;
+}
 
 export interface SnapshotProcessParts {
   readonly clock: Clock;
@@ -28,22 +38,24 @@ export interface SnapshotProcessParts {
   readonly secret: () => string;
   /** Whether this server has a leader. */
   readonly isReady: () => boolean;
+  /** The process restarts with each new secret. `cleanUp` removes what the former one could no longer remove. */
+  readonly processOf: (program: Program, cleanUp: () => Promise<void>) => Process;
 }
 
 const POLL_MS = 1_000;
 const RESTART_MS = 10_000;
 /** Consul's clients mark the key of a lock with these flags. */
 const LOCK_FLAG = '3304740253564472344';
-const BUNDLED = join(__dirname, 'tribune.js');
-const COMMAND = existsSync(BUNDLED) ? BUNDLED : join(__dirname, '../../../../dist/tribune.js');
+const BUNDLED = join(__dirname, 'snapshot-agent.js');
+const PROGRAM = existsSync(BUNDLED) ? BUNDLED : join(__dirname, '../../dist/beside-server/main.js');
 
 /**
- * `snapshot_agent` in the configuration of a server: `tribune snapshot agent` runs beside it, so that reading a snapshot again does not
+ * `snapshot_agent` in the configuration of a server: a snapshot agent runs beside it, so that reading a snapshot again does not
  * keep the server from its work. Those of all servers share a lock, and one of them saves the snapshots.
  */
-export class SnapshotProcess implements Component {
+export class SnapshotProcess {
   readonly name = 'snapshot-agent';
-  private readonly process: Component;
+  private readonly process: Process;
   private readonly service: string;
   private readonly lockKey: string;
   private readonly nodeName: string;
@@ -53,22 +65,19 @@ export class SnapshotProcess implements Component {
     config: Pick<AgentConfig, 'snapshotAgent' | 'tls' | 'nodeName'>,
     private readonly parts: SnapshotProcessParts,
   ) {
-    const { dataPath, clock } = parts;
+    const { dataPath } = parts;
     const folder = resolve(dataPath, 'saved-snapshots');
     const settings = snapshotAgentSettings(config.snapshotAgent);
     this.service = settings.get('snapshot.service') || 'consul-snapshot';
     this.lockKey = settings.get('snapshot.lock_key') || 'consul-snapshot/lock';
     this.nodeName = config.nodeName;
     makeFolder(folder, 0o700);
-    const child = new ProcessComponent(
-      {
-        ...{ name: this.name, main: COMMAND, folder },
-        args: () => ['snapshot', 'agent'],
-        env: () => ({ ...process.env, TMPDIR: scratchDirectory(folder), ...environmentOf(config, parts) }),
-      },
-      clock,
-    );
-    this.process = new SecretHolder(child, parts.secret, parts, async () => {
+    const env = (): NodeJS.ProcessEnv => ({
+      ...process.env,
+      TMPDIR: scratchDirectory(folder),
+      ...environmentOf(config, parts),
+    });
+    this.process = parts.processOf({ name: this.name, main: PROGRAM, folder, env }, async () => {
       await this.removeSavingCheck();
       await this.releaseLock().catch((error: unknown) =>
         parts.logger.warn('the next snapshot waits until the former lock has expired', { reason: messageOf(error) }),
