@@ -114,7 +114,7 @@ export {
   type LogRecord,
   type LogSource,
 } from './logger/logger';
-export { createLogger, logJsonSpec } from './logger/create-logger';
+export { createLogger } from './logger/create-logger';
 export { RotatingFile, type RotatingFileOptions } from './logger/rotating-file';
 export { jsonLine, textLine } from './logger/log-line';
 export {

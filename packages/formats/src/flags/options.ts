@@ -13,15 +13,22 @@ export interface OptionSpec {
   readonly default?: string;
   /** Where to find another service: `host:port` or `unix:path`, or several of them with commas between. */
   readonly format?: 'address' | 'addresses';
+  readonly choices?: readonly string[];
   /** Everybody on a machine can read the arguments of its processes: it comes from `TRIBUNE_NAME`, or a file in `TRIBUNE_NAME_FILE`. */
   readonly isSecret?: boolean;
 }
+
+export const switchSpec = (help: string, initial = false): OptionSpec => ({
+  help,
+  default: String(initial),
+  choices: ['true', 'false'],
+});
 
 export class OptionsError extends CodedError<{ code: 'OPTIONS_INVALID'; problems: readonly string[] }> {}
 
 /**
  * Reads `--name value`, `--name=value` (one dash or two) and `TRIBUNE_NAME`, flags first. Unknown flags, missing
- * values and malformed addresses are all reported at once. The only reader of `process.env` in a service.
+ * or wrong values and malformed addresses are all reported at once. The only reader of `process.env` in a service.
  */
 export function readOptions<K extends string>(
   specs: Readonly<Record<K, OptionSpec>>,
@@ -53,6 +60,8 @@ export function readOptions<K extends string>(
       problems.push(`--${name} (or ${environmentName(name)}) is required: ${specs[name].help}`);
     else if (isMalformed(value, specs[name].format))
       problems.push(`--${name} (or ${environmentName(name)}): "${value}" is not host:port`);
+    else if (specs[name].choices?.includes(value) === false)
+      problems.push(`--${name} is "${value}", must be ${specs[name].choices.join(', ')}`);
     else result[name] = value;
   }
   if (problems.length > 0) throw new OptionsError({ code: 'OPTIONS_INVALID', problems }, problems.join('\n'));

@@ -10,9 +10,6 @@ export interface LoggerOptions {
   readonly destination?: NodeJS.WritableStream;
 }
 
-/** The flag `--log-json` of a standalone service. */
-export const logJsonSpec = { help: 'true: log in JSON instead of text', default: 'false' } as const;
-
 type Follower = { readonly rank: number; readonly listener: (record: LogRecord) => void };
 
 /** The production logger. Followers, such as the monitor endpoint, get the same records as the output. */

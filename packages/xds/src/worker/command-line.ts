@@ -1,8 +1,6 @@
-import type { OptionSpec } from '@tribune/formats/options';
-import { defaultIntentionOf, isAllowedByDefault } from '@tribune/model';
-import { LOG_LEVELS, logJsonSpec, type LogLevel } from '@tribune/platform';
+import { switchSpec, type OptionSpec } from '@tribune/formats/options';
+import { LOG_LEVELS } from '@tribune/platform';
 import { accessSpecs } from './access-options';
-import { FlagReader, listOf } from './flag-reader';
 import { tlsSpecs } from './service-security';
 
 /** Flags of the process; each can also be set as `TRIBUNE_…` in the environment. */
@@ -16,39 +14,15 @@ export const commandLineSpecs = {
   'default-intention-policy': {
     help: 'allow or deny, where no intention says anything; empty: as access control',
     default: '',
+    choices: ['', 'allow', 'deny'],
   },
   'grpc-address': { help: "host:port or unix:/path of Envoy's discovery service", default: '127.0.0.1:8331' },
   'tunnel-path': { help: 'Unix socket for the streams that the agent passes on; empty: none', default: '' },
   'admin-address': { help: 'host:port of /healthz, /readyz and /metrics', default: '127.0.0.1:8332' },
-  'log-level': { help: LOG_LEVELS.join(', '), default: 'info' },
-  'log-json': logJsonSpec,
+  'log-level': { help: 'the lowest level that is logged', default: 'info', choices: LOG_LEVELS },
+  'log-json': switchSpec('true: log in JSON instead of text'),
   ...tlsSpecs,
   ...accessSpecs,
 } satisfies Record<string, OptionSpec>;
 
 export type Flags = Record<keyof typeof commandLineSpecs, string>;
-
-export interface CommandLine {
-  readonly servers: readonly string[];
-  readonly admin: { readonly host: string; readonly port: number };
-  readonly isSecondary: boolean;
-  /** Whether services may connect where no intention says anything. */
-  readonly isAllowedByDefault: boolean;
-  readonly logLevel: LogLevel;
-}
-
-/** Throws with all problems at once. */
-export function readCommandLine(flags: Flags): CommandLine {
-  const read = new FlagReader(flags);
-  const defaultIntentionPolicy = read.oneOf('default-intention-policy', ['', 'allow', 'deny']) || undefined;
-  const accessControl = { defaultPolicy: flags['acl-default-policy'] === 'deny' ? 'deny' : 'allow' } as const;
-  const line = {
-    servers: listOf(flags['state-address']),
-    admin: read.address('admin-address'),
-    isSecondary: !['', flags.datacenter].includes(flags['primary-datacenter']),
-    isAllowedByDefault: isAllowedByDefault(defaultIntentionOf({ defaultIntentionPolicy, accessControl })),
-    logLevel: read.oneOf('log-level', LOG_LEVELS),
-  };
-  read.finish();
-  return line;
-}

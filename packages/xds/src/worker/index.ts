@@ -1,3 +1,3 @@
 /** The process that configures the proxies of a large mesh. */
-export { commandLineSpecs, readCommandLine } from './command-line';
+export { commandLineSpecs } from './command-line';
 export { createXdsProcess } from './xds-process';

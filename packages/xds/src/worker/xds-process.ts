@@ -4,6 +4,7 @@ import {
   eventLoopLag,
   inSequence,
   Metrics,
+  splitHostPort,
   systemClock,
   systemRandom,
   type LogSource,
@@ -12,7 +13,7 @@ import {
 import { connectAnsweringServers, connectAuthority, connectState, GrpcServer } from '@tribune/protocol';
 import { createReplica, TokenUseReport } from '@tribune/replica';
 import { accessOptions } from './access-options';
-import type { CommandLine, Flags } from './command-line';
+import type { Flags } from './command-line';
 import { addProxyServices, type ProxyServicesCollaborators } from '../server/proxy-services';
 import { serviceSecurity } from './service-security';
 import { tunnelServer } from '../tunnel/tunnel-server';
@@ -25,15 +26,15 @@ export interface XdsProcess extends Startable {
 /** Configures Envoy proxies from a copy of the state, in a process of its own: it takes no time from consensus and requests. */
 export function createXdsProcess(
   flags: Flags,
-  line: CommandLine,
   logSource: LogSource,
   instanceFilter: ProxyServicesCollaborators['instanceFilter'],
 ): XdsProcess {
   const metrics = new Metrics();
   const ports = { clock: systemClock, random: systemRandom, logger: logSource, metrics };
   const security = serviceSecurity(flags, logSource);
-  const { servers, isSecondary, isAllowedByDefault } = line;
   const { datacenter } = flags;
+  const servers = flags['state-address'].split(',').map((address) => address.trim());
+  const isSecondary = !['', datacenter].includes(flags['primary-datacenter']);
   const toServers = { ...ports, servers: () => servers, security: security.servers };
   const state = connectState(toServers);
   const authority = connectAuthority(toServers);
@@ -52,7 +53,7 @@ export function createXdsProcess(
       datacenter,
       dnsDomains,
       dnsRecursors: flags.recursors.split(',').filter((one) => one !== ''),
-      isAllowedByDefault,
+      isAllowedByDefault: (flags['default-intention-policy'] || flags['acl-default-policy']) !== 'deny',
     },
     {
       ...ports,
@@ -65,7 +66,9 @@ export function createXdsProcess(
       serviceToken: () => rules?.serviceSecret ?? '',
     },
   );
-  const admin = new AdminServer(line.admin, { metrics, readiness: () => view.readiness() });
+  const adminAddress = splitHostPort(flags['admin-address']);
+  if (!adminAddress) throw new Error('--admin-address is not host:port');
+  const admin = new AdminServer(adminAddress, { metrics, readiness: () => view.readiness() });
   const uses = new TokenUseReport({ access, view, state, clock: systemClock, node: '' });
   const tunnel =
     flags['tunnel-path'] === '' ? [] : [tunnelServer(flags['tunnel-path'], serveEnvoy, () => view.whenReady())];
