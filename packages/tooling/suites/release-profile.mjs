@@ -10,7 +10,7 @@ import { SUITES } from './suites.mjs';
 const CONSENSUS = ['raft-core'];
 const STORED_DATA = ['state-store', 'journal', 'model', 'raft-core/src/storage'];
 const FOUNDATIONS = ['platform', 'formats', 'cloud', 'telemetry', 'protocol', '../proto', '../pnpm-lock.yaml'];
-const AGENT = ['launcher', 'config', 'automation', 'enrolment', 'snapshots', ...FOUNDATIONS];
+const AGENT = ['launcher', 'config', 'automation', 'enrolment', 'snapshots', 'agent-client', ...FOUNDATIONS];
 const DISCOVERY = ['gossip', 'health-runner', 'dns-gateway', 'replica'];
 const REQUESTS = ['catalog-api', 'http-api', 'pipeline', 'acl', 'tenancy', 'client-limits'];
 const DATACENTERS = ['federation', 'authority'];
