@@ -15,7 +15,8 @@ describe('an agent with several instances of its front ends', () => {
   beforeAll(async () => {
     const pieces = { 'catalog-api': { instances: 3 }, 'dns-gateway': { instances: 2 } };
     const limits = { http_max_conns_per_client: CONNECTIONS_MAX };
-    agent = await AgentProcess.create('several', { server: true, bootstrap: true, pieces, limits });
+    const kv_replication = [{ source: 'dc2', prefix: 'shared/' }];
+    agent = await AgentProcess.create('several', { server: true, bootstrap: true, pieces, limits, kv_replication });
     await agent.start().ready();
     // The API responds as soon as one instance listens, but the tests need all of them.
     await agent.process.prints(/agent running/);
@@ -26,6 +27,11 @@ describe('an agent with several instances of its front ends', () => {
 
   const instancesOf = (piece: string): readonly number[] => childrenOf(agent.process.pid, piece);
   const starts = (): number => agent.process.output.split('catalog-api is ready').length;
+
+  it('replicates in one of the instances', async () => {
+    await agent.process.prints(/replication failed, retrying/);
+    expect(agent.process.output.match(/replication started/g)).toHaveLength(1);
+  });
 
   onLinux('/proc').test('is linearizable, also while an instance is killed and replaced', async () => {
     const workload = await new Workload([agent, agent]).start();

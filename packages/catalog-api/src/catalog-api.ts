@@ -3,9 +3,9 @@ import type { Duplex } from 'node:stream';
 import { type DynamicModule, type INestApplicationContext, Module, type InjectionToken } from '@nestjs/common';
 import { NestFactory } from '@nestjs/core';
 import { ClientLimits } from '@tribune/client-limits';
-import { PeerAcceptor, TokenLookup } from '@tribune/federation';
+import { TokenLookup } from '@tribune/federation';
 import type { Startable } from '@tribune/platform';
-import { unavailable, type PeerCalls, type ServedExchange } from '@tribune/protocol';
+import { unavailable, type ServedExchange } from '@tribune/protocol';
 import type { CatalogApiCollaborators } from './core/collaborators';
 import { CoreModule } from './core/core.module';
 import { GrpcModule, type PublicApi } from './grpc/grpc.module';
@@ -77,12 +77,6 @@ export class CatalogApi {
   /** The same for HTTPS. */
   get securePort(): number {
     return this.listeners?.server.securePort ?? 0;
-  }
-
-  /** What peered clusters ask for by Consul's protocol. */
-  get peerCalls(): PeerCalls {
-    if (!this.httpApp) throw unavailable(NOT_RUNNING);
-    return this.httpApp.get(PeerAcceptor);
   }
 
   /** Somebody has used a token that this datacenter does not know: the primary one may. Never rejects. */

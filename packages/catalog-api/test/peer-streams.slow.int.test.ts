@@ -65,7 +65,7 @@ test('the stream outlasts cuts', async () => {
 });
 
 test('a new peering has no instances, and no error, while its first stream is not open', async () => {
-  jest.spyOn(east.harness.api.peerCalls, 'stream').mockRejectedValue(new Error('not yet'));
+  jest.spyOn(east.harness.peerCalls, 'stream').mockRejectedValue(new Error('not yet'));
   await connect();
   expect(await west.ask('GET /v1/health/service/web?peer=east')).toMatchObject({ status: 200 });
   expect(await nodes()).toEqual([]);

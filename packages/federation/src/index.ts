@@ -2,6 +2,7 @@
  * Other datacenters and peered clusters: connections to them, and what is copied from them.
  * @packageDocumentation
  */
+export { Duties } from './duties';
 export { Datacenters } from './datacenters/datacenters';
 export { JsonCatalog } from './datacenters/json-catalog';
 export { PrimaryDatacenter } from './datacenters/primary-datacenter';
@@ -13,16 +14,14 @@ export { GatewayDialer } from './datacenters/gateway-dialer';
 export { GatewayRoutes } from './datacenters/gateway-routes';
 export { ImportsUnknown, requireImports, unknownImports } from './peering/migrated-imports';
 export { mayReadImported, ofPeer, PeerReads } from './peering/peer-reads';
-export { PeerAcceptor } from './peering/stream/acceptor';
-export { PeerDialer } from './peering/stream/dialer';
 export { certificateAdvice } from './peering/stream/advice';
 export { exchangeSecret, statusOf } from './peering/stream/dialing';
 export { importedNames } from './peering/stream/imported-rows';
 export { importedTables } from './peering/stream/imported-tables';
 export { hasWildcard, namedExports } from './peering/stream/own-exports';
-export { PeerStreams } from './peering/stream/peer-streams';
+export { peerStatus, type PeerStreams } from './peering/stream/peer-streams';
+export { gatewaysToPeers, PeeringContact, type ContactOptions } from './peering/peering-contact';
 export { PeeringRows } from './peering/stream/peering-rows';
-export { serverAddresses } from './peering/stream/server-addresses';
 export { trustDomainIn } from './peering/stream/trust-domain';
 export {
   peeringNamed,
@@ -35,19 +34,12 @@ export {
 } from './peering/peering';
 export { exposedAddress } from './peering/encryption';
 export { contactOf, decodePeeringToken, encodePeeringToken, type PeeringToken } from './peering/peering-token';
-export { SingleTasks } from './replication/single-tasks';
-export { PrimaryReplication } from './replication/primary/primary-replication';
-export { primaryReplication, replicationTasks, type TaskPorts } from './replication/replication-tasks';
-export { replicationMetrics } from './replication/metrics';
 export { ServerWrites } from './replication/server-writes';
 export { TokenLookup } from './replication/primary/token-lookup';
 export { FROM_PRIMARY, type PrimaryStatus } from './replication/primary/status';
 export { statusNamed, type ReplicationStatus } from './replication/status-record';
 export { SinglePass } from './replication/kv/single-pass';
 export { nameIn, ruleId, type ReplicationRule } from './replication/kv/rule';
-export { CopyComparison } from './replication/acl/copy-comparison';
-export { CopyReview } from './replication/acl/copy-review';
-export { CopyTrust } from './replication/acl/copy-trust';
 export { TokenCopier } from './replication/acl/token-copier';
 export { PrimarySource } from './replication/primary/primary-source';
 export { BOOTSTRAP_HEADER } from './replication/source/remote-source';

@@ -1,7 +1,7 @@
 import type { Agent } from 'node:http';
 import type { AccessControl } from '@tribune/acl';
 import type { ClientLimits } from '@tribune/client-limits';
-import type { Datacenters } from '@tribune/federation';
+import type { Datacenters, PeerStreams } from '@tribune/federation';
 import type {
   Clock,
   Logger,
@@ -68,6 +68,8 @@ export interface CatalogApiCollaborators {
   readonly dnsRules?: () => DnsRules | undefined;
   /** Connections to other datacenters, which are started and stopped elsewhere. @default their own */
   readonly datacenters?: Datacenters;
+  /** The streams of this server to peers. @default it has none */
+  readonly peerStreams?: Pick<PeerStreams, 'revision' | 'heardMsOf'> | undefined;
   /** What is watched on this agent. @default with the default limits */
   readonly watches?: Watches;
   /** What the reads and watches of gRPC use instead. They also serve DNS, which waits while no server is known. */

@@ -1,4 +1,4 @@
-import type { ReplicationRule } from '@tribune/federation';
+import type { ContactOptions, ReplicationRule } from '@tribune/federation';
 import {
   CONSUL_VERSION,
   declareSize,
@@ -54,14 +54,11 @@ export interface GrpcPorts {
   readonly tls: number;
 }
 
-export interface PeeringAddress {
+export type PeeringAddress = ContactOptions['peering'] & {
   readonly isEnabled: boolean;
-  readonly grpcPort: number;
   /** `peering.allow_unencrypted`. @default false */
   readonly allowsUnencrypted?: boolean;
-  /** How others check the listeners: certificate authorities (PEM; none: no TLS), and the name in their certificates. */
-  readonly identity: () => Promise<{ readonly authorities: readonly string[]; readonly serverName: string }>;
-}
+};
 
 /** How the DNS server of this agent chooses instances: for explanations. */
 export interface DnsRules {
@@ -211,8 +208,6 @@ export interface AgentControl extends ControlApi {
   readiness?(): Readiness;
   /** The state of this node's components. */
   components?(): Promise<readonly ComponentStatus[]>;
-  /** Whether this is the one among the node's programs that runs its background jobs. @default true */
-  isFirstApi?(): boolean;
   /** The file `acl-bootstrap-reset` of a node whose `data_dir` is with another program. */
   readonly bootstrapReset?: BootstrapReset | undefined;
 }

@@ -5,8 +5,14 @@ import { createLogger, Metrics, silentLogger, systemClock, systemRandom, type Lo
 import type { Member } from '@tribune/model';
 import type { MembershipApi } from '@tribune/protocol';
 import { LocalAuthority, LocalState, SimClock } from '@tribune/testkit';
-import { catalogApiDefaults, CatalogApi, type CatalogApiCollaborators, type CatalogApiOptions } from '../../src/index';
+import {
+  catalogApiDefaults,
+  type CatalogApi,
+  type CatalogApiCollaborators,
+  type CatalogApiOptions,
+} from '../../src/index';
 import { memoryJournal } from './memory-journal';
+import { withDuties } from './with-duties';
 
 const NODE = {
   id: '5477ea27-081e-8b9e-f132-39a0c27d4567',
@@ -42,6 +48,7 @@ export class AgentFixture {
     readonly state: LocalState,
     readonly logger: LogSource,
     readonly journal: Journal,
+    private readonly all: { stop(): Promise<void> },
   ) {}
 
   static async start(
@@ -74,7 +81,7 @@ export class AgentFixture {
       leave: async () => void fixture.leaveCount++,
       setToken: async () => undefined,
     };
-    const api = new CatalogApi(
+    const { api, all } = withDuties(
       {
         ...catalogApiDefaults,
         http: [{ host: '127.0.0.1', port: 0 }],
@@ -95,9 +102,8 @@ export class AgentFixture {
       },
     );
     await runner.start();
-    await api.core.start();
-    await api.http.start();
-    const fixture: AgentFixture = new AgentFixture(api, runner, state, logger, journal);
+    await all.start();
+    const fixture: AgentFixture = new AgentFixture(api, runner, state, logger, journal, all);
     return fixture;
   }
 
@@ -106,8 +112,7 @@ export class AgentFixture {
   }
 
   async stop(): Promise<void> {
-    await this.api.http.stop();
-    await this.api.core.stop();
+    await this.all.stop();
     await this.runner.stop();
     this.state.stop();
     await this.journal.stop();

@@ -1,15 +1,17 @@
 import type { AccessControl } from '@tribune/acl';
 import { Metrics, seededRandom, silentLogger, systemClock, type LogSource } from '@tribune/platform';
 import { LocalAuthority, LocalState } from '@tribune/testkit';
-import type { AgentApi, StateApi } from '@tribune/protocol';
-import { catalogApiDefaults, CatalogApi, type AuditSink, type CatalogApiOptions } from '../../src/index';
+import type { AgentApi, PeerCalls, StateApi } from '@tribune/protocol';
+import { catalogApiDefaults, type CatalogApi, type AuditSink, type CatalogApiOptions } from '../../src/index';
 import { StubAgent } from './stub-agent';
 import { StubMembership } from './stub-membership';
 import { memoryJournal } from './memory-journal';
 import { seedOwnNode } from './own-node';
+import { withDuties } from './with-duties';
 
 export interface Harness {
   readonly api: CatalogApi;
+  readonly peerCalls: PeerCalls;
   readonly state: LocalState;
   readonly authority: LocalAuthority;
   readonly membership: StubMembership;
@@ -47,7 +49,7 @@ export async function startHarness(
     ...overrides,
   };
   const agent: AgentApi = new StubAgent(NODE_NAME, NODE_ID);
-  const api = new CatalogApi(options, {
+  const { api, duties, all } = withDuties(options, {
     state: wrapState(state),
     view: state.view,
     membership,
@@ -63,15 +65,22 @@ export async function startHarness(
     audit: () => audit,
     control: { reload: async () => [], leave: async () => undefined, setToken: async () => undefined },
   });
-  await api.core.start();
-  await api.http.start();
+  await all.start();
   const stop = async (): Promise<void> => {
-    await api.http.stop();
-    await api.core.stop();
+    await all.stop();
     state.stop();
     await journal.stop();
   };
-  return { api, state, authority, membership, metrics, base: `http://127.0.0.1:${api.port}`, stop };
+  return {
+    api,
+    peerCalls: duties.peerCalls,
+    state,
+    authority,
+    membership,
+    metrics,
+    base: `http://127.0.0.1:${api.port}`,
+    stop,
+  };
 }
 
 const silentSource: LogSource = { ...silentLogger, setLevel: () => undefined, follow: () => () => undefined };

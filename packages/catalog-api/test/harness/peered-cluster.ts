@@ -51,7 +51,7 @@ async function listen(port: number, harness: () => Harness): Promise<GrpcServer>
   await grpc
     .add(
       PEER_STREAM_SERVICE,
-      peerStreamService(() => harness().api.peerCalls),
+      peerStreamService(() => harness().peerCalls),
     )
     .start();
   return grpc;

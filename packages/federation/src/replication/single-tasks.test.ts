@@ -34,3 +34,18 @@ test('one server has the tasks: a follower that answers, or the leader if it is 
   await Promise.all(all.map((one) => one.stop()));
   expect(running.size).toBe(0);
 });
+
+test('a task that rejects is reported, so that the launcher starts the duties again', async () => {
+  const [clock, failed, reason] = [new SimClock(), jest.fn(), new Error('broken')];
+  const state = { raftConfiguration: async () => ({ servers: [server('a', true)], index: 1 }) };
+  const tasks = new SingleTasks([{ run: () => Promise.reject(reason) }], 'a', {
+    state,
+    clock,
+    logger: silentLogger,
+    failed,
+  });
+  await tasks.start();
+  await clock.elapse(1_000);
+  expect(failed.mock.calls).toEqual([[reason]]);
+  await tasks.stop();
+});

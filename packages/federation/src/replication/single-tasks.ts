@@ -5,7 +5,7 @@ import type { View } from '@tribune/state-store';
 
 /** Work that only one server of a datacenter does. */
 export interface SingleTask {
-  /** Until `signal` aborts: another server may do it now. It does not reject. */
+  /** Until `signal` aborts: another server may do it now. It rejects only if it cannot go on. */
   run(signal: AbortSignal): Promise<void>;
 }
 
@@ -30,10 +30,10 @@ export class SingleTasks implements Startable {
     private readonly own: string,
     private readonly collaborators: {
       readonly state: Pick<StateApi, 'raftConfiguration'>;
-      /** It tells which servers lack their `catalog-api`, which runs the tasks. @default none does */
+      /** It tells on which servers the program that runs the tasks has stopped or hangs. @default none does */
       readonly view?: Pick<View, 'tables'>;
-      /** Of several `catalog-api` of one server, only the first runs them. @default true */
-      readonly isFirstApi?: (() => boolean) | undefined;
+      /** A task has rejected. */
+      readonly failed: (reason: Error) => void;
       readonly clock: Clock;
       readonly logger: Logger;
     },
@@ -64,7 +64,7 @@ export class SingleTasks implements Startable {
 
   private async run(signal: AbortSignal): Promise<void> {
     const term = new AbortController();
-    const tasks = Promise.all(this.tasks.map((task) => task.run(term.signal)));
+    const tasks = Promise.all(this.tasks.map((task) => task.run(term.signal))).catch(this.collaborators.failed);
     while (!signal.aborted && (await this.isChosen())) await this.pause(signal);
     term.abort();
     await tasks;
@@ -86,7 +86,7 @@ export class SingleTasks implements Startable {
       const followers = present.filter(({ leader }) => !leader).map(({ id }) => id);
       const chosen = followers.sort()[0] ?? present[0]?.id;
       this.isAnswered = true;
-      return chosen === this.own && (this.collaborators.isFirstApi?.() ?? true);
+      return chosen === this.own;
     } catch (error) {
       this.isAnswered = false;
       this.collaborators.logger.debug('the servers of this datacenter are unknown', { reason: messageOf(error) });

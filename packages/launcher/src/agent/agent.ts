@@ -137,7 +137,6 @@ export class Agent {
       leave: () => node.leave(),
       setToken: (name, secret) => node.setToken(name, secret),
       components: async () => node.components(),
-      isFirstApi: () => node.isFirstApi,
       bootstrapReset: node.bootstrapReset,
     };
   }

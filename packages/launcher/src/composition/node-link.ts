@@ -13,6 +13,8 @@ export interface NodeLink {
   readonly directory: string;
   /** Whether this process runs the background jobs of `catalog-api`, which a node runs only once. */
   readonly isFirstApi: boolean;
+  /** Whether this process replicates and dials peers when its server is chosen. That needs the whole state, so it has `catalog-api`. */
+  readonly hasDuties: boolean;
   /** @default the file in this process's `data_dir` */
   readonly bootstrapReset?: BootstrapReset | undefined;
   /** This exists if other programs attach to this process. */

@@ -45,6 +45,10 @@ export class LocalNode implements NodeLink, ControlApi {
     return here.includes('catalog-api') || 'catalog-api' in processes;
   }
 
+  get hasDuties(): boolean {
+    return this.agent.config.pieces.here.includes('catalog-api');
+  }
+
   get bootstrapReset(): BootstrapReset | undefined {
     return undefined;
   }

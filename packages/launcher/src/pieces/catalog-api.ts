@@ -5,7 +5,7 @@ import {
   type CatalogApiSettings,
   type CatalogApiCollaborators,
 } from '@tribune/catalog-api';
-import { Datacenters, type GatewayRoutes } from '@tribune/federation';
+import { Datacenters, Duties, type GatewayRoutes } from '@tribune/federation';
 import {
   FOR_SERVERS,
   NODE_HTTP,
@@ -23,6 +23,7 @@ import { dnsTokenOf } from '../composition/agent-token-store';
 import { ownApi, passToOwnApi } from '../composition/own-api';
 import type { CompositionInput } from '../composition/composition';
 import { consulTunnel } from './consul-agents';
+import { dutyComponents } from './duties';
 import { dnsOptionsOf, dnsRulesOf } from '../options/dns-options';
 import { httpOptionsOf } from '../options/http-options';
 import type { PublicGrpc } from './grpc-listeners';
@@ -51,8 +52,10 @@ export function catalogApiPiece(input: CompositionInput, needs: CatalogNeeds): C
   let dnsRules = dnsRulesOf(config);
   const audit = once(() => input.node.audit());
   const findToken = (secret: string): Promise<void> | undefined => api.findToken(secret);
-  const api: CatalogApi = new CatalogApi(optionsOf(input, config), {
-    ...{ ...collaboratorsOf(input, needs), datacenters, audit },
+  const [options, collaborators] = [optionsOf(input, config), collaboratorsOf(input, needs)];
+  const duties = datacenters && new Duties(options, { ...collaborators, datacenters });
+  const api: CatalogApi = new CatalogApi(options, {
+    ...{ ...collaborators, datacenters, audit, peerStreams: duties?.peerStreams },
     findToken: config.mode === 'server' && config.primaryDatacenter !== config.datacenter ? findToken : undefined,
     dnsRules: () => dnsRules && { ...dnsRules, token: dnsTokenOf(input.tokens) },
   });
@@ -72,7 +75,7 @@ export function catalogApiPiece(input: CompositionInput, needs: CatalogNeeds): C
     () =>
       (listeners = publicGrpc(input, {
         ...needs,
-        ...{ api, audit: audit(), streams },
+        ...{ api, audit: audit(), streams, peerCalls: duties?.peerCalls },
         connectionsMax: () => current.keys.limits.grpc_max_conns_per_client,
       })),
   );
@@ -90,6 +93,7 @@ export function catalogApiPiece(input: CompositionInput, needs: CatalogNeeds): C
       ...(config.mode === 'server' || config.http.length + config.https.length > 0
         ? [new InlineComponent('catalog-api', () => withSocketRights(config, api.http))]
         : []),
+      ...(duties ? dutyComponents(duties, input.node) : []),
       ...(config.grpc.length + config.grpcTls.length > 0 ? [grpc] : []),
     ],
     api: () => api.publicApi,

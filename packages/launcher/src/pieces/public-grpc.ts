@@ -11,6 +11,7 @@ import {
   peerStreamService,
   PUBLIC_SERVICES,
   type GrpcServer,
+  type PeerCalls,
 } from '@tribune/protocol';
 import type { CompositionInput } from '../composition/composition';
 import { isOfThisMachine, publicGrpcListeners, type PublicGrpc } from './grpc-listeners';
@@ -18,6 +19,8 @@ import type { CatalogNeeds } from './catalog-api';
 
 export interface PublicGrpcNeeds extends CatalogNeeds {
   readonly api: CatalogApi;
+  /** Only a server has them. */
+  readonly peerCalls: PeerCalls | undefined;
   readonly audit: AuditSink | undefined;
   readonly connectionsMax: () => number;
   /** Of Envoy proxies. */
@@ -32,7 +35,7 @@ export function publicGrpc(
   { config, ports, security, head, control }: CompositionInput,
   needs: PublicGrpcNeeds,
 ): PublicGrpc {
-  const { state, membership, dns, api, audit, connectionsMax, streams } = needs;
+  const { state, membership, dns, api, peerCalls, audit, connectionsMax, streams } = needs;
   const { access = NO_ACCESS_CONTROL, discovery } = state.clients;
   const { nodeName, partition } = config;
   const logger = ports.logger.child('grpc');
@@ -49,10 +52,10 @@ export function publicGrpc(
       discovery: discovery && { ...discovery, streams },
       tenancy: state.data.tenancy,
     });
-    if (config.mode === 'server') {
+    if (peerCalls) {
       one.add(
         PEER_STREAM_SERVICE,
-        peerStreamService(() => api.peerCalls),
+        peerStreamService(() => peerCalls),
         { isForPeers: true },
       );
     }

@@ -2,6 +2,7 @@ import { secretName } from '@tribune/acl';
 import { messageOf, sleep, type Clock, type Logger } from '@tribune/platform';
 import { DELETED_PEERING, PEERING } from '@tribune/model';
 import type { PeerCall } from '@tribune/protocol';
+import type { ReadTables } from '@tribune/state-store';
 import { displayName, unscoped } from '@tribune/tenancy';
 import { unknownImports } from '../migrated-imports';
 import { peeringOf, peeringWithId, type Peering, type PeerStatus } from '../peering';
@@ -43,12 +44,9 @@ export class PeerStreams {
     return Math.max(0, ...[...this.open.values()].map(({ heardMs }) => heardMs));
   }
 
-  /** Undefined before the first stream. */
-  status({ ID, Name, stream, isFailing = false }: Peering): PeerStatus | undefined {
-    if (stream?.server === undefined && !isFailing) return undefined;
-    const imported = importedNames(this.rows.view.tables, Name) ?? [];
-    const heardMs = this.open.get(ID)?.heardMs ?? 0;
-    return { isFailing: isFailing && heardMs === 0, imported, heardMs };
+  /** Returns when the peer last said something, or 0 if this server has no stream to it. */
+  heardMsOf(id: string): number {
+    return this.open.get(id)?.heardMs ?? 0;
   }
 
   /** Exchanges resources until the stream ends. Rejects if it fails. */
@@ -144,6 +142,16 @@ export class PeerStreams {
     look();
     return () => cancel();
   }
+}
+
+/** Returns undefined before the first stream. */
+export function peerStatus(
+  tables: ReadTables,
+  { Name, stream, isFailing = false }: Peering,
+  heardMs = 0,
+): PeerStatus | undefined {
+  if (stream?.server === undefined && !isFailing) return undefined;
+  return { isFailing: isFailing && heardMs === 0, imported: importedNames(tables, Name) ?? [], heardMs };
 }
 
 /** The time that it takes tells nothing about the secret. '' is none. */

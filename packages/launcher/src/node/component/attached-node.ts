@@ -83,9 +83,15 @@ export class AttachedNode extends LocalNode {
     return '.';
   }
 
-  /** The jobs outlast a restart of the owner, because a watch that starts again would repeat its events. */
+  /** An agent that only starts `instances` keeps the jobs for itself. */
   override get isFirstApi(): boolean {
-    return super.isFirstApi && this.state.last?.isFirst === true && !this.isOwnerMissing;
+    const { pieces, keys } = this.agent.config;
+    return this.hasDuties && (!pieces.isFamily || keys.layout === 'processes');
+  }
+
+  /** The duties and jobs outlast a restart of the owner, because a watch that starts again would repeat its events. */
+  override get hasDuties(): boolean {
+    return super.hasDuties && this.state.last?.isFirst === true && !this.isOwnerMissing;
   }
 
   override get savesSnapshots(): boolean {

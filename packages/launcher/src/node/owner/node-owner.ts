@@ -191,7 +191,7 @@ export class NodeOwner extends LocalNode {
       components: this.statuses,
       fallbackApis: this.fallbackApis,
       fallbackServers: kinds.some((kind) => isRepeated(kind as PieceName)) ? this.fallbackServers : [],
-      isFirst: !this.isFirstApi && this.roster.running('catalog-api') === program,
+      isFirst: !this.hasDuties && this.roster.running('catalog-api') === program,
       hasLeader: server?.hasLeader ?? false,
       serverClusterId: server?.clusterId ?? '',
       hasLeft: this.hasLeft,

@@ -308,3 +308,36 @@ test('requests and replication leave a server of the primary that has lost its q
       await timeline.sleep(30_000);
     }
   }));
+
+test.each([
+  ['combined', 1, 25],
+  ['apart', 1, 45],
+  ['apart', 2, 45],
+])('another server replicates and holds the stream to a peer when one hangs (%s, seed %i)', (layout, seed, seconds) =>
+  withFederation(
+    { ...SMALL, seed, servers: 3, layout, hasPeer: true },
+    async ({ primary, secondary, peer, timeline }) => {
+      const Services = [{ Name: '*', Consumers: [{ Peer: 'dc1' }] }];
+      await jsonAt(peer)('PUT /config', { Kind: 'exported-services', Name: 'default', Services });
+      for (const at of [0, 1, 2]) {
+        const hung = [primary, secondary].map(({ servers }) => servers[at]);
+        const processes = hung.map((one) => (layout === 'apart' ? one.component('catalog-api') : one).process);
+        const beside = (cluster, ...request) => cluster.json(cluster.servers[(at + 1) % 3], ...request);
+        for (const one of processes) one.pause();
+        await timeline.sleep(10_000);
+        await beside(primary, 'PUT /config', { Kind: 'service-defaults', Name: `s${at}` });
+        await jsonAt(peer)('PUT /catalog/register', {
+          Node: 'far',
+          Address: '10.1.0.1',
+          Service: { Service: `s${at}` },
+        });
+        await timeline.sleep((seconds - 10) * 1_000);
+        expect(await beside(secondary, 'GET /config/service-defaults')).toHaveLength(at + 1);
+        await timeline.sleep((45 - seconds) * 1_000);
+        expect(await beside(primary, `GET /health/service/s${at}?peer=dc9`)).toHaveLength(1);
+        for (const one of processes) one.resume();
+        await timeline.sleep(30_000);
+      }
+    },
+  ),
+);

@@ -1,7 +1,7 @@
 import { Controller, Inject } from '@nestjs/common';
 import { may, toRead, toWrite } from '@tribune/acl';
 import { entriesIndex, ENTRY_TOPICS, ENTRY_WATCHES } from '@tribune/config-entry/stored-entries';
-import { namedExports, peeringNamed, peeringOf, shownPeering, PeerStreams, type PeerStatus } from '@tribune/federation';
+import { namedExports, peeringNamed, peeringOf, peerStatus, shownPeering, type PeerStatus } from '@tribune/federation';
 import { establishRequest, peeringRecord, tokenRequest, type Type } from '@tribune/http-api';
 import { chain } from '@tribune/pipeline';
 import { badRequest, notFound, serverError } from '@tribune/platform/http-error';
@@ -24,7 +24,8 @@ import { Serves } from '../../route';
 import { decodeBytes } from '../../decode-body';
 import type { CatalogApiOptions } from '../../../wiring/options';
 import type { QueryRun } from '../../../core/queries/query-run';
-import { OPTIONS } from '../../../wiring/tokens';
+import type { CatalogApiCollaborators } from '../../../core/collaborators';
+import { COLLABORATORS, OPTIONS } from '../../../wiring/tokens';
 import { ServiceSummary, summaryJson } from '../ui/service-summary';
 import { exportsTo, exportWatches, wildcardServices } from './peer-exports';
 import { PeeringService } from './peering.service';
@@ -42,7 +43,7 @@ const PARTITIONS = 'Partitions are a Consul Enterprise feature';
 export class PeeringController {
   constructor(
     private readonly peerings: PeeringService,
-    private readonly streams: PeerStreams,
+    @Inject(COLLABORATORS) private readonly collaborators: CatalogApiCollaborators,
     private readonly reads: Reads,
     @Inject(OPTIONS) private readonly options: CatalogApiOptions,
   ) {}
@@ -158,7 +159,9 @@ export class PeeringController {
   private toJson(tables: ReadTables, row: EntryRow, services: readonly StoredName[], hasTenants: boolean): object {
     const peering = peeringOf(row);
     const { Name, stream } = peering;
-    const status = stream ? this.streams.status(peering) : NO_STREAM;
+    const status = stream
+      ? peerStatus(tables, peering, this.collaborators.peerStreams?.heardMsOf(peering.ID))
+      : NO_STREAM;
     return peeringRecord.print(shownPeering(row, status, namedExports(tables, Name, services), hasTenants), hasTenants);
   }
 
@@ -169,7 +172,7 @@ export class PeeringController {
   ): Answering | Promise<Answering> {
     this.requireEnabled();
     // Answers are cached until a row changes, but show how the connections are, too.
-    const variant = String(this.streams.revision);
+    const variant = String(this.collaborators.peerStreams?.revision ?? 0);
     return this.reads.serve(call, {
       topics: TOPICS,
       access: needs(toRead.peering(call.qualifyNode(''))),

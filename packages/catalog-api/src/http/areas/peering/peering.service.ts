@@ -8,6 +8,8 @@ import {
   certificateAdvice,
   exchangeSecret,
   exposedAddress,
+  gatewaysToPeers,
+  PeeringContact,
   peeringNamed,
   PeeringRows,
   statusOf,
@@ -27,7 +29,6 @@ import { localName, type StoredName } from '@tribune/tenancy';
 import { unmetCondition } from '../../../core/calls/refusals';
 import type { CatalogApiOptions } from '../../../wiring/options';
 import { CLOCK, OPTIONS, RANDOM } from '../../../wiring/tokens';
-import { gatewaysToPeers, PeeringContact } from './peering-contact';
 
 type Meta = Readonly<Record<string, string>> | null;
 

@@ -1,25 +1,30 @@
-import { Inject, Injectable } from '@nestjs/common';
 import { mesh, meshOf } from '@tribune/config-entry';
 import { StoredEntries } from '@tribune/config-entry/stored-entries';
-import type { PeerContact } from '@tribune/federation';
 import { ExportedMesh } from '@tribune/mesh';
 import { apiAddressOf, CONSUL_SERVICE_NAME } from '@tribune/model';
 import { joinHostPort, splitHostPort } from '@tribune/platform';
 import { serverError } from '@tribune/platform/http-error';
 import type { StateApi } from '@tribune/protocol';
-import { Fence } from '@tribune/replica';
+import type { Fence } from '@tribune/replica';
 import { serviceHealth, type ReadTables } from '@tribune/state-store';
 import { DEFAULT_NAME } from '@tribune/tenancy';
-import type { CatalogApiOptions } from '../../../wiring/options';
-import { OPTIONS, STATE } from '../../../wiring/tokens';
+import type { PeerContact } from './peering';
+
+export interface ContactOptions {
+  readonly datacenter: string;
+  readonly peering: {
+    readonly grpcPort: number;
+    /** How others check the listeners: certificate authorities (PEM; none: no TLS), and the name in their certificates. */
+    readonly identity: () => Promise<Omit<PeerContact, 'addresses'>>;
+  };
+}
 
 /** How other clusters reach the servers of this one. */
-@Injectable()
 export class PeeringContact {
   constructor(
-    @Inject(STATE) private readonly state: StateApi,
+    private readonly state: StateApi,
     private readonly fence: Fence,
-    @Inject(OPTIONS) private readonly options: CatalogApiOptions,
+    private readonly options: ContactOptions,
   ) {}
 
   async own(): Promise<PeerContact> {

@@ -1,0 +1,22 @@
+import { Datacenters, Duties } from '@tribune/federation';
+import { inSequence } from '@tribune/platform';
+import { CatalogApi } from '../../src/index';
+
+/** The front end with the duties that the launcher runs beside it. */
+export function withDuties(options, collaborators) {
+  const datacenters = new Datacenters(
+    { datacenter: options.datacenter, domain: 'consul', security: 'plain' },
+    collaborators,
+  );
+  const duties = new Duties(options, { ...collaborators, datacenters });
+  const api = new CatalogApi(options, { ...collaborators, datacenters, peerStreams: duties.peerStreams });
+  const streams = { start: async () => undefined, stop: async () => duties.peerStreams.close() };
+  const work = duties.create((reason) => {
+    throw reason;
+  });
+  return {
+    api,
+    duties,
+    all: inSequence([api.core, datacenters, api.http, streams, ...(options.server ? [work] : [])]),
+  };
+}
