@@ -1,9 +1,9 @@
 // Jest and editors use this at the root. All packages are one project here, so that `--watch` follows imports between them.
-const { existsSync, readdirSync } = require('node:fs');
-const { join } = require('node:path');
+const { globSync } = require('node:fs');
+const { dirname, join, sep } = require('node:path');
 
 const directory = join(__dirname, 'packages');
-const packages = readdirSync(directory).filter((name) => existsSync(join(directory, name, 'jest.config.cjs')));
+const packages = globSync('{*,lib/*,dev/*}/jest.config.cjs', { cwd: directory }).map((path) => dirname(path).replace(sep, '/'));
 const configOf = (name) => require(join(directory, name, 'jest.config.cjs'));
 
 /** @type {(key: 'testPathIgnorePatterns' | 'setupFiles') => string[]} */
@@ -13,12 +13,12 @@ const ofAllPackages = (key) =>
   );
 
 module.exports = {
-  ...require('./packages/tooling/jest-preset.cjs')(__dirname),
+  ...require('./packages/dev/tooling/jest-preset.cjs')(__dirname),
   displayName: 'tribune',
   roots: ['<rootDir>/packages'],
-  resolver: './packages/tooling/jest-resolver.cjs',
-  modulePathIgnorePatterns: ['<rootDir>/packages/[^/]+/dist/'],
-  testMatch: ['<rootDir>/packages/*/{src,test}/**/*.test.ts'],
+  resolver: './packages/dev/tooling/jest-resolver.cjs',
+  modulePathIgnorePatterns: ['<rootDir>/packages/(lib/|dev/)?[^/]+/dist/'],
+  testMatch: ['<rootDir>/packages/{*,lib/*,dev/*}/{src,test}/**/*.test.ts'],
   testPathIgnorePatterns: ofAllPackages('testPathIgnorePatterns'),
   setupFiles: ofAllPackages('setupFiles'),
   testTimeout: Math.max(...packages.map((name) => configOf(name).testTimeout)),

@@ -7,7 +7,7 @@ settings:
 patchedDependencies:
   '@nestjs/common@12.9.0':
     hash: 2adf7cc5787f59b544cc3723f2be91ab32995fe422ae282fc0643ec60e1d77ce
-    path: packages/tooling/patches/@nestjs__common@12.9.0.patch
+    path: packages/dev/tooling/patches/@nestjs__common@12.9.0.patch
 
 importers:
 
@@ -98,7 +98,7 @@ importers:
         specifier: 4.7.4
         version: 4.7.4
 
-  packages/acceptance:
+  packages/dev/acceptance:
     devDependencies:
       '@grpc/grpc-js':
         specifier: 1.14.7
@@ -108,49 +108,49 @@ importers:
         version: 0.8.1
       '@tribune/authority':
         specifier: workspace:*
-        version: link:../authority
+        version: link:../../lib/authority
       '@tribune/cli':
         specifier: workspace:*
-        version: link:../cli
+        version: link:../../cli
       '@tribune/client':
         specifier: workspace:*
-        version: link:../client
+        version: link:../../client
       '@tribune/client-limits':
         specifier: workspace:*
-        version: link:../client-limits
+        version: link:../../lib/client-limits
       '@tribune/consul-data':
         specifier: workspace:*
-        version: link:../consul-data
+        version: link:../../lib/consul-data
       '@tribune/consul-rpc':
         specifier: workspace:*
-        version: link:../consul-rpc
+        version: link:../../lib/consul-rpc
       '@tribune/enrolment':
         specifier: workspace:*
-        version: link:../enrolment
+        version: link:../../lib/enrolment
       '@tribune/formats':
         specifier: workspace:*
-        version: link:../formats
+        version: link:../../lib/formats
       '@tribune/http-api':
         specifier: workspace:*
-        version: link:../http-api
+        version: link:../../lib/http-api
       '@tribune/model':
         specifier: workspace:*
-        version: link:../model
+        version: link:../../lib/model
       '@tribune/platform':
         specifier: workspace:*
-        version: link:../platform
+        version: link:../../lib/platform
       '@tribune/protocol':
         specifier: workspace:*
-        version: link:../protocol
+        version: link:../../lib/protocol
       '@tribune/raft-core':
         specifier: workspace:*
-        version: link:../raft-core
+        version: link:../../raft-core
       '@tribune/simulator':
         specifier: workspace:*
         version: link:../simulator
       '@tribune/state-store':
         specifier: workspace:*
-        version: link:../state-store
+        version: link:../../lib/state-store
       '@tribune/testkit':
         specifier: workspace:*
         version: link:../testkit
@@ -167,7 +167,7 @@ importers:
         specifier: 8.2.9
         version: 8.2.9
 
-  packages/acl:
+  packages/lib/acl:
     dependencies:
       '@tribune/formats':
         specifier: workspace:*
@@ -191,7 +191,7 @@ importers:
         specifier: workspace:*
         version: link:../tenancy
 
-  packages/agent-client:
+  packages/lib/agent-client:
     dependencies:
       '@tribune/formats':
         specifier: workspace:*
@@ -203,7 +203,7 @@ importers:
         specifier: workspace:*
         version: link:../platform
 
-  packages/authority:
+  packages/lib/authority:
     dependencies:
       '@tribune/acl':
         specifier: workspace:*
@@ -235,13 +235,13 @@ importers:
     devDependencies:
       '@tribune/testkit':
         specifier: workspace:*
-        version: link:../testkit
+        version: link:../../dev/testkit
 
-  packages/automation:
+  packages/lib/automation:
     dependencies:
       '@tribune/catalog-api':
         specifier: workspace:*
-        version: link:../catalog-api
+        version: link:../../catalog-api
       '@tribune/config':
         specifier: workspace:*
         version: link:../config
@@ -266,9 +266,9 @@ importers:
         version: link:../formats
       '@tribune/testkit':
         specifier: workspace:*
-        version: link:../testkit
+        version: link:../../dev/testkit
 
-  packages/bench:
+  packages/dev/bench:
     devDependencies:
       '@grpc/grpc-js':
         specifier: 1.14.7
@@ -278,40 +278,40 @@ importers:
         version: 0.8.1
       '@tribune/acl':
         specifier: workspace:*
-        version: link:../acl
+        version: link:../../lib/acl
       '@tribune/gossip':
         specifier: workspace:*
-        version: link:../gossip
+        version: link:../../gossip
       '@tribune/health-runner':
         specifier: workspace:*
-        version: link:../health-runner
+        version: link:../../health-runner
       '@tribune/http-api':
         specifier: workspace:*
-        version: link:../http-api
+        version: link:../../lib/http-api
       '@tribune/model':
         specifier: workspace:*
-        version: link:../model
+        version: link:../../lib/model
       '@tribune/platform':
         specifier: workspace:*
-        version: link:../platform
+        version: link:../../lib/platform
       '@tribune/protocol':
         specifier: workspace:*
-        version: link:../protocol
+        version: link:../../lib/protocol
       '@tribune/raft-core':
         specifier: workspace:*
-        version: link:../raft-core
+        version: link:../../raft-core
       '@tribune/replica':
         specifier: workspace:*
-        version: link:../replica
+        version: link:../../lib/replica
       '@tribune/simulator':
         specifier: workspace:*
         version: link:../simulator
       '@tribune/state-store':
         specifier: workspace:*
-        version: link:../state-store
+        version: link:../../lib/state-store
       '@tribune/tenancy':
         specifier: workspace:*
-        version: link:../tenancy
+        version: link:../../lib/tenancy
       '@tribune/testkit':
         specifier: workspace:*
         version: link:../testkit
@@ -332,58 +332,58 @@ importers:
         version: 12.9.0(@nestjs/common@12.9.0(patch_hash=2adf7cc5787f59b544cc3723f2be91ab32995fe422ae282fc0643ec60e1d77ce)(reflect-metadata@0.2.2)(rxjs@7.8.2))(reflect-metadata@0.2.2)(rxjs@7.8.2)
       '@tribune/acl':
         specifier: workspace:*
-        version: link:../acl
+        version: link:../lib/acl
       '@tribune/authority':
         specifier: workspace:*
-        version: link:../authority
+        version: link:../lib/authority
       '@tribune/client-limits':
         specifier: workspace:*
-        version: link:../client-limits
+        version: link:../lib/client-limits
       '@tribune/cloud':
         specifier: workspace:*
-        version: link:../cloud
+        version: link:../lib/cloud
       '@tribune/config-entry':
         specifier: workspace:*
-        version: link:../config-entry
+        version: link:../lib/config-entry
       '@tribune/consul-data':
         specifier: workspace:*
-        version: link:../consul-data
+        version: link:../lib/consul-data
       '@tribune/federation':
         specifier: workspace:*
-        version: link:../federation
+        version: link:../lib/federation
       '@tribune/formats':
         specifier: workspace:*
-        version: link:../formats
+        version: link:../lib/formats
       '@tribune/http-api':
         specifier: workspace:*
-        version: link:../http-api
+        version: link:../lib/http-api
       '@tribune/mesh':
         specifier: workspace:*
-        version: link:../mesh
+        version: link:../lib/mesh
       '@tribune/model':
         specifier: workspace:*
-        version: link:../model
+        version: link:../lib/model
       '@tribune/pipeline':
         specifier: workspace:*
-        version: link:../pipeline
+        version: link:../lib/pipeline
       '@tribune/platform':
         specifier: workspace:*
-        version: link:../platform
+        version: link:../lib/platform
       '@tribune/protocol':
         specifier: workspace:*
-        version: link:../protocol
+        version: link:../lib/protocol
       '@tribune/replica':
         specifier: workspace:*
-        version: link:../replica
+        version: link:../lib/replica
       '@tribune/state-store':
         specifier: workspace:*
-        version: link:../state-store
+        version: link:../lib/state-store
       '@tribune/telemetry':
         specifier: workspace:*
-        version: link:../telemetry
+        version: link:../lib/telemetry
       '@tribune/tenancy':
         specifier: workspace:*
-        version: link:../tenancy
+        version: link:../lib/tenancy
       jose:
         specifier: 6.3.3
         version: 6.3.3
@@ -414,10 +414,10 @@ importers:
         version: link:../health-runner
       '@tribune/journal':
         specifier: workspace:*
-        version: link:../journal
+        version: link:../lib/journal
       '@tribune/testkit':
         specifier: workspace:*
-        version: link:../testkit
+        version: link:../dev/testkit
       ajv:
         specifier: 8.21.0
         version: 8.21.0
@@ -435,55 +435,55 @@ importers:
         version: 2.6.0
       '@tribune/acl':
         specifier: workspace:*
-        version: link:../acl
+        version: link:../lib/acl
       '@tribune/agent-client':
         specifier: workspace:*
-        version: link:../agent-client
+        version: link:../lib/agent-client
       '@tribune/authority':
         specifier: workspace:*
-        version: link:../authority
+        version: link:../lib/authority
       '@tribune/catalog-api':
         specifier: workspace:*
         version: link:../catalog-api
       '@tribune/cloud':
         specifier: workspace:*
-        version: link:../cloud
+        version: link:../lib/cloud
       '@tribune/config':
         specifier: workspace:*
-        version: link:../config
+        version: link:../lib/config
       '@tribune/config-entry':
         specifier: workspace:*
-        version: link:../config-entry
+        version: link:../lib/config-entry
       '@tribune/consul-data':
         specifier: workspace:*
-        version: link:../consul-data
+        version: link:../lib/consul-data
       '@tribune/enrolment':
         specifier: workspace:*
-        version: link:../enrolment
+        version: link:../lib/enrolment
       '@tribune/formats':
         specifier: workspace:*
-        version: link:../formats
+        version: link:../lib/formats
       '@tribune/http-api':
         specifier: workspace:*
-        version: link:../http-api
+        version: link:../lib/http-api
       '@tribune/launcher':
         specifier: workspace:*
         version: link:../launcher
       '@tribune/model':
         specifier: workspace:*
-        version: link:../model
+        version: link:../lib/model
       '@tribune/platform':
         specifier: workspace:*
-        version: link:../platform
+        version: link:../lib/platform
       '@tribune/snapshots':
         specifier: workspace:*
-        version: link:../snapshots
+        version: link:../lib/snapshots
       '@tribune/state-store':
         specifier: workspace:*
-        version: link:../state-store
+        version: link:../lib/state-store
       '@tribune/tenancy':
         specifier: workspace:*
-        version: link:../tenancy
+        version: link:../lib/tenancy
       diff:
         specifier: 10.0.1
         version: 10.0.1
@@ -505,7 +505,7 @@ importers:
         version: 2.6.0
       '@tribune/testkit':
         specifier: workspace:*
-        version: link:../testkit
+        version: link:../dev/testkit
       '@types/dns-packet':
         specifier: 5.6.5
         version: 5.6.5
@@ -520,7 +520,7 @@ importers:
         version: 0.8.1
       '@tribune/testkit':
         specifier: workspace:*
-        version: link:../testkit
+        version: link:../dev/testkit
       esbuild:
         specifier: 0.28.2
         version: 0.28.2
@@ -540,7 +540,7 @@ importers:
         specifier: 4.7.4
         version: 4.7.4
 
-  packages/client-limits:
+  packages/lib/client-limits:
     dependencies:
       '@tribune/config-entry':
         specifier: workspace:*
@@ -561,7 +561,7 @@ importers:
         specifier: workspace:*
         version: link:../tenancy
 
-  packages/cloud:
+  packages/lib/cloud:
     dependencies:
       '@aws-sdk/credential-provider-http':
         specifier: 3.973.7
@@ -591,11 +591,11 @@ importers:
         specifier: 2.9.1
         version: 2.9.1
 
-  packages/config:
+  packages/lib/config:
     dependencies:
       '@tribune/catalog-api':
         specifier: workspace:*
-        version: link:../catalog-api
+        version: link:../../catalog-api
       '@tribune/cloud':
         specifier: workspace:*
         version: link:../cloud
@@ -604,16 +604,16 @@ importers:
         version: link:../config-entry
       '@tribune/dns-gateway':
         specifier: workspace:*
-        version: link:../dns-gateway
+        version: link:../../dns-gateway
       '@tribune/formats':
         specifier: workspace:*
         version: link:../formats
       '@tribune/gossip':
         specifier: workspace:*
-        version: link:../gossip
+        version: link:../../gossip
       '@tribune/health-runner':
         specifier: workspace:*
-        version: link:../health-runner
+        version: link:../../health-runner
       '@tribune/http-api':
         specifier: workspace:*
         version: link:../http-api
@@ -628,7 +628,7 @@ importers:
         version: link:../protocol
       '@tribune/raft-core':
         specifier: workspace:*
-        version: link:../raft-core
+        version: link:../../raft-core
       '@tribune/telemetry':
         specifier: workspace:*
         version: link:../telemetry
@@ -638,9 +638,9 @@ importers:
     devDependencies:
       '@tribune/testkit':
         specifier: workspace:*
-        version: link:../testkit
+        version: link:../../dev/testkit
 
-  packages/config-entry:
+  packages/lib/config-entry:
     dependencies:
       '@tribune/http-api':
         specifier: workspace:*
@@ -658,11 +658,11 @@ importers:
         specifier: workspace:*
         version: link:../tenancy
 
-  packages/conformance:
+  packages/dev/conformance:
     devDependencies:
       '@tribune/cli':
         specifier: workspace:*
-        version: link:../cli
+        version: link:../../cli
       '@tribune/testkit':
         specifier: workspace:*
         version: link:../testkit
@@ -670,7 +670,7 @@ importers:
         specifier: 5.6.1
         version: 5.6.1
 
-  packages/consul-data:
+  packages/lib/consul-data:
     dependencies:
       '@tribune/acl':
         specifier: workspace:*
@@ -700,7 +700,7 @@ importers:
         specifier: workspace:*
         version: link:../tenancy
 
-  packages/consul-rpc:
+  packages/lib/consul-rpc:
     dependencies:
       '@grpc/grpc-js':
         specifier: 1.14.7
@@ -744,32 +744,32 @@ importers:
     devDependencies:
       '@tribune/testkit':
         specifier: workspace:*
-        version: link:../testkit
+        version: link:../../dev/testkit
 
   packages/dns-gateway:
     dependencies:
       '@tribune/http-api':
         specifier: workspace:*
-        version: link:../http-api
+        version: link:../lib/http-api
       '@tribune/model':
         specifier: workspace:*
-        version: link:../model
+        version: link:../lib/model
       '@tribune/pipeline':
         specifier: workspace:*
-        version: link:../pipeline
+        version: link:../lib/pipeline
       '@tribune/platform':
         specifier: workspace:*
-        version: link:../platform
+        version: link:../lib/platform
       '@tribune/protocol':
         specifier: workspace:*
-        version: link:../protocol
+        version: link:../lib/protocol
       '@tribune/tenancy':
         specifier: workspace:*
-        version: link:../tenancy
+        version: link:../lib/tenancy
     devDependencies:
       '@tribune/testkit':
         specifier: workspace:*
-        version: link:../testkit
+        version: link:../dev/testkit
       '@types/dns-packet':
         specifier: 5.6.5
         version: 5.6.5
@@ -777,7 +777,7 @@ importers:
         specifier: 5.6.1
         version: 5.6.1
 
-  packages/enrolment:
+  packages/lib/enrolment:
     dependencies:
       '@tribune/acl':
         specifier: workspace:*
@@ -787,7 +787,7 @@ importers:
         version: link:../authority
       '@tribune/catalog-api':
         specifier: workspace:*
-        version: link:../catalog-api
+        version: link:../../catalog-api
       '@tribune/config':
         specifier: workspace:*
         version: link:../config
@@ -796,7 +796,7 @@ importers:
         version: link:../formats
       '@tribune/gossip':
         specifier: workspace:*
-        version: link:../gossip
+        version: link:../../gossip
       '@tribune/model':
         specifier: workspace:*
         version: link:../model
@@ -811,7 +811,7 @@ importers:
         version: link:../protocol
       '@tribune/raft-core':
         specifier: workspace:*
-        version: link:../raft-core
+        version: link:../../raft-core
       '@tribune/state-store':
         specifier: workspace:*
         version: link:../state-store
@@ -821,9 +821,9 @@ importers:
     devDependencies:
       '@tribune/testkit':
         specifier: workspace:*
-        version: link:../testkit
+        version: link:../../dev/testkit
 
-  packages/federation:
+  packages/lib/federation:
     dependencies:
       '@tribune/acl':
         specifier: workspace:*
@@ -864,9 +864,9 @@ importers:
     devDependencies:
       '@tribune/testkit':
         specifier: workspace:*
-        version: link:../testkit
+        version: link:../../dev/testkit
 
-  packages/formats:
+  packages/lib/formats:
     dependencies:
       '@tribune/platform':
         specifier: workspace:*
@@ -879,65 +879,65 @@ importers:
     dependencies:
       '@tribune/formats':
         specifier: workspace:*
-        version: link:../formats
+        version: link:../lib/formats
       '@tribune/http-api':
         specifier: workspace:*
-        version: link:../http-api
+        version: link:../lib/http-api
       '@tribune/model':
         specifier: workspace:*
-        version: link:../model
+        version: link:../lib/model
       '@tribune/platform':
         specifier: workspace:*
-        version: link:../platform
+        version: link:../lib/platform
       '@tribune/protocol':
         specifier: workspace:*
-        version: link:../protocol
+        version: link:../lib/protocol
       '@tribune/tenancy':
         specifier: workspace:*
-        version: link:../tenancy
+        version: link:../lib/tenancy
     devDependencies:
       '@tribune/testkit':
         specifier: workspace:*
-        version: link:../testkit
+        version: link:../dev/testkit
 
   packages/health-runner:
     dependencies:
       '@tribune/config-entry':
         specifier: workspace:*
-        version: link:../config-entry
+        version: link:../lib/config-entry
       '@tribune/http-api':
         specifier: workspace:*
-        version: link:../http-api
+        version: link:../lib/http-api
       '@tribune/model':
         specifier: workspace:*
-        version: link:../model
+        version: link:../lib/model
       '@tribune/platform':
         specifier: workspace:*
-        version: link:../platform
+        version: link:../lib/platform
       '@tribune/protocol':
         specifier: workspace:*
-        version: link:../protocol
+        version: link:../lib/protocol
       '@tribune/state-store':
         specifier: workspace:*
-        version: link:../state-store
+        version: link:../lib/state-store
       '@tribune/tenancy':
         specifier: workspace:*
-        version: link:../tenancy
+        version: link:../lib/tenancy
     devDependencies:
       '@tribune/formats':
         specifier: workspace:*
-        version: link:../formats
+        version: link:../lib/formats
       '@tribune/testkit':
         specifier: workspace:*
-        version: link:../testkit
+        version: link:../dev/testkit
 
-  packages/http-api:
+  packages/lib/http-api:
     dependencies:
       '@tribune/tenancy':
         specifier: workspace:*
         version: link:../tenancy
 
-  packages/journal:
+  packages/lib/journal:
     dependencies:
       '@tribune/acl':
         specifier: workspace:*
@@ -963,52 +963,52 @@ importers:
     devDependencies:
       '@tribune/testkit':
         specifier: workspace:*
-        version: link:../testkit
+        version: link:../../dev/testkit
 
   packages/launcher:
     dependencies:
       '@tribune/acl':
         specifier: workspace:*
-        version: link:../acl
+        version: link:../lib/acl
       '@tribune/authority':
         specifier: workspace:*
-        version: link:../authority
+        version: link:../lib/authority
       '@tribune/automation':
         specifier: workspace:*
-        version: link:../automation
+        version: link:../lib/automation
       '@tribune/catalog-api':
         specifier: workspace:*
         version: link:../catalog-api
       '@tribune/client-limits':
         specifier: workspace:*
-        version: link:../client-limits
+        version: link:../lib/client-limits
       '@tribune/cloud':
         specifier: workspace:*
-        version: link:../cloud
+        version: link:../lib/cloud
       '@tribune/config':
         specifier: workspace:*
-        version: link:../config
+        version: link:../lib/config
       '@tribune/config-entry':
         specifier: workspace:*
-        version: link:../config-entry
+        version: link:../lib/config-entry
       '@tribune/consul-data':
         specifier: workspace:*
-        version: link:../consul-data
+        version: link:../lib/consul-data
       '@tribune/consul-rpc':
         specifier: workspace:*
-        version: link:../consul-rpc
+        version: link:../lib/consul-rpc
       '@tribune/dns-gateway':
         specifier: workspace:*
         version: link:../dns-gateway
       '@tribune/enrolment':
         specifier: workspace:*
-        version: link:../enrolment
+        version: link:../lib/enrolment
       '@tribune/federation':
         specifier: workspace:*
-        version: link:../federation
+        version: link:../lib/federation
       '@tribune/formats':
         specifier: workspace:*
-        version: link:../formats
+        version: link:../lib/formats
       '@tribune/gossip':
         specifier: workspace:*
         version: link:../gossip
@@ -1017,65 +1017,65 @@ importers:
         version: link:../health-runner
       '@tribune/http-api':
         specifier: workspace:*
-        version: link:../http-api
+        version: link:../lib/http-api
       '@tribune/model':
         specifier: workspace:*
-        version: link:../model
+        version: link:../lib/model
       '@tribune/pipeline':
         specifier: workspace:*
-        version: link:../pipeline
+        version: link:../lib/pipeline
       '@tribune/platform':
         specifier: workspace:*
-        version: link:../platform
+        version: link:../lib/platform
       '@tribune/protocol':
         specifier: workspace:*
-        version: link:../protocol
+        version: link:../lib/protocol
       '@tribune/raft-core':
         specifier: workspace:*
         version: link:../raft-core
       '@tribune/replica':
         specifier: workspace:*
-        version: link:../replica
+        version: link:../lib/replica
       '@tribune/snapshots':
         specifier: workspace:*
-        version: link:../snapshots
+        version: link:../lib/snapshots
       '@tribune/state-store':
         specifier: workspace:*
-        version: link:../state-store
+        version: link:../lib/state-store
       '@tribune/telemetry':
         specifier: workspace:*
-        version: link:../telemetry
+        version: link:../lib/telemetry
       '@tribune/tenancy':
         specifier: workspace:*
-        version: link:../tenancy
+        version: link:../lib/tenancy
       '@tribune/xds':
         specifier: workspace:*
-        version: link:../xds
+        version: link:../lib/xds
     devDependencies:
       '@tribune/testkit':
         specifier: workspace:*
-        version: link:../testkit
+        version: link:../dev/testkit
 
-  packages/manual:
+  packages/dev/manual:
     devDependencies:
       '@bufbuild/buf':
         specifier: 1.76.0
         version: 1.76.0
       '@tribune/cli':
         specifier: workspace:*
-        version: link:../cli
+        version: link:../../cli
       '@tribune/config':
         specifier: workspace:*
-        version: link:../config
+        version: link:../../lib/config
       '@tribune/http-api':
         specifier: workspace:*
-        version: link:../http-api
+        version: link:../../lib/http-api
       '@tribune/platform':
         specifier: workspace:*
-        version: link:../platform
+        version: link:../../lib/platform
       '@tribune/telemetry':
         specifier: workspace:*
-        version: link:../telemetry
+        version: link:../../lib/telemetry
       '@tribune/testkit':
         specifier: workspace:*
         version: link:../testkit
@@ -1095,7 +1095,7 @@ importers:
         specifier: 3.5.49
         version: 3.5.49(typescript@7.1.2)
 
-  packages/mesh:
+  packages/lib/mesh:
     dependencies:
       '@tribune/config-entry':
         specifier: workspace:*
@@ -1116,7 +1116,7 @@ importers:
         specifier: workspace:*
         version: link:../tenancy
 
-  packages/model:
+  packages/lib/model:
     dependencies:
       '@tribune/http-api':
         specifier: workspace:*
@@ -1163,7 +1163,7 @@ importers:
         version: link:../client
       '@tribune/testkit':
         specifier: workspace:*
-        version: link:../testkit
+        version: link:../dev/testkit
       reflect-metadata:
         specifier: 0.2.2
         version: 0.2.2
@@ -1210,7 +1210,7 @@ importers:
         specifier: 7.8.2
         version: 7.8.2
 
-  packages/pipeline:
+  packages/lib/pipeline:
     dependencies:
       '@tribune/acl':
         specifier: workspace:*
@@ -1242,9 +1242,9 @@ importers:
     devDependencies:
       '@tribune/testkit':
         specifier: workspace:*
-        version: link:../testkit
+        version: link:../../dev/testkit
 
-  packages/platform:
+  packages/lib/platform:
     dependencies:
       ipaddr.js:
         specifier: 2.5.0
@@ -1260,7 +1260,7 @@ importers:
         specifier: 3.5.1
         version: 3.5.1
 
-  packages/protocol:
+  packages/lib/protocol:
     dependencies:
       '@grpc/grpc-js':
         specifier: 1.14.7
@@ -1298,40 +1298,40 @@ importers:
         version: 1.14.7
       '@tribune/acl':
         specifier: workspace:*
-        version: link:../acl
+        version: link:../lib/acl
       '@tribune/authority':
         specifier: workspace:*
-        version: link:../authority
+        version: link:../lib/authority
       '@tribune/client-limits':
         specifier: workspace:*
-        version: link:../client-limits
+        version: link:../lib/client-limits
       '@tribune/config-entry':
         specifier: workspace:*
-        version: link:../config-entry
+        version: link:../lib/config-entry
       '@tribune/formats':
         specifier: workspace:*
-        version: link:../formats
+        version: link:../lib/formats
       '@tribune/http-api':
         specifier: workspace:*
-        version: link:../http-api
+        version: link:../lib/http-api
       '@tribune/journal':
         specifier: workspace:*
-        version: link:../journal
+        version: link:../lib/journal
       '@tribune/model':
         specifier: workspace:*
-        version: link:../model
+        version: link:../lib/model
       '@tribune/platform':
         specifier: workspace:*
-        version: link:../platform
+        version: link:../lib/platform
       '@tribune/protocol':
         specifier: workspace:*
-        version: link:../protocol
+        version: link:../lib/protocol
       '@tribune/state-store':
         specifier: workspace:*
-        version: link:../state-store
+        version: link:../lib/state-store
       '@tribune/tenancy':
         specifier: workspace:*
-        version: link:../tenancy
+        version: link:../lib/tenancy
       ajv:
         specifier: 8.21.0
         version: 8.21.0
@@ -1347,12 +1347,12 @@ importers:
     devDependencies:
       '@tribune/replica':
         specifier: workspace:*
-        version: link:../replica
+        version: link:../lib/replica
       '@tribune/testkit':
         specifier: workspace:*
-        version: link:../testkit
+        version: link:../dev/testkit
 
-  packages/replica:
+  packages/lib/replica:
     dependencies:
       '@tribune/acl':
         specifier: workspace:*
@@ -1378,55 +1378,55 @@ importers:
     devDependencies:
       '@tribune/testkit':
         specifier: workspace:*
-        version: link:../testkit
+        version: link:../../dev/testkit
 
-  packages/simulator:
+  packages/dev/simulator:
     devDependencies:
       '@grpc/grpc-js':
         specifier: 1.14.7
         version: 1.14.7
       '@tribune/acl':
         specifier: workspace:*
-        version: link:../acl
+        version: link:../../lib/acl
       '@tribune/authority':
         specifier: workspace:*
-        version: link:../authority
+        version: link:../../lib/authority
       '@tribune/cli':
         specifier: workspace:*
-        version: link:../cli
+        version: link:../../cli
       '@tribune/client':
         specifier: workspace:*
-        version: link:../client
+        version: link:../../client
       '@tribune/formats':
         specifier: workspace:*
-        version: link:../formats
+        version: link:../../lib/formats
       '@tribune/gossip':
         specifier: workspace:*
-        version: link:../gossip
+        version: link:../../gossip
       '@tribune/journal':
         specifier: workspace:*
-        version: link:../journal
+        version: link:../../lib/journal
       '@tribune/launcher':
         specifier: workspace:*
-        version: link:../launcher
+        version: link:../../launcher
       '@tribune/model':
         specifier: workspace:*
-        version: link:../model
+        version: link:../../lib/model
       '@tribune/platform':
         specifier: workspace:*
-        version: link:../platform
+        version: link:../../lib/platform
       '@tribune/protocol':
         specifier: workspace:*
-        version: link:../protocol
+        version: link:../../lib/protocol
       '@tribune/raft-core':
         specifier: workspace:*
-        version: link:../raft-core
+        version: link:../../raft-core
       '@tribune/state-store':
         specifier: workspace:*
-        version: link:../state-store
+        version: link:../../lib/state-store
       '@tribune/tenancy':
         specifier: workspace:*
-        version: link:../tenancy
+        version: link:../../lib/tenancy
       '@tribune/testkit':
         specifier: workspace:*
         version: link:../testkit
@@ -1440,7 +1440,7 @@ importers:
         specifier: 3.5.1
         version: 3.5.1
 
-  packages/snapshots:
+  packages/lib/snapshots:
     dependencies:
       '@tribune/agent-client':
         specifier: workspace:*
@@ -1470,7 +1470,7 @@ importers:
         specifier: 0.3.1
         version: 0.3.1
 
-  packages/state-store:
+  packages/lib/state-store:
     dependencies:
       '@tribune/formats':
         specifier: workspace:*
@@ -1504,7 +1504,7 @@ importers:
         specifier: 5.0.1
         version: 5.0.1
 
-  packages/telemetry:
+  packages/lib/telemetry:
     dependencies:
       '@tribune/platform':
         specifier: workspace:*
@@ -1512,35 +1512,35 @@ importers:
     devDependencies:
       '@tribune/testkit':
         specifier: workspace:*
-        version: link:../testkit
+        version: link:../../dev/testkit
 
-  packages/tenancy: {}
+  packages/lib/tenancy: {}
 
-  packages/testkit:
+  packages/dev/testkit:
     dependencies:
       '@tribune/formats':
         specifier: workspace:*
-        version: link:../formats
+        version: link:../../lib/formats
       '@tribune/http-api':
         specifier: workspace:*
-        version: link:../http-api
+        version: link:../../lib/http-api
       '@tribune/model':
         specifier: workspace:*
-        version: link:../model
+        version: link:../../lib/model
       '@tribune/platform':
         specifier: workspace:*
-        version: link:../platform
+        version: link:../../lib/platform
       '@tribune/protocol':
         specifier: workspace:*
-        version: link:../protocol
+        version: link:../../lib/protocol
       '@tribune/state-store':
         specifier: workspace:*
-        version: link:../state-store
+        version: link:../../lib/state-store
       '@tribune/tenancy':
         specifier: workspace:*
-        version: link:../tenancy
+        version: link:../../lib/tenancy
 
-  packages/tooling:
+  packages/dev/tooling:
     dependencies:
       '@swc/core':
         specifier: 1.16.32
@@ -1599,7 +1599,7 @@ importers:
     devDependencies:
       '@tribune/testkit':
         specifier: workspace:*
-        version: link:../testkit
+        version: link:../dev/testkit
       axe-core:
         specifier: 4.14.2
         version: 4.14.2
@@ -1610,7 +1610,7 @@ importers:
         specifier: 1.66.1
         version: 1.66.1
 
-  packages/xds:
+  packages/lib/xds:
     dependencies:
       '@grpc/grpc-js':
         specifier: 1.14.7
@@ -1663,7 +1663,7 @@ importers:
         version: link:../formats
       '@tribune/testkit':
         specifier: workspace:*
-        version: link:../testkit
+        version: link:../../dev/testkit
 
 packages:
 

@@ -1,5 +1,7 @@
 packages:
   - packages/*
+  - packages/lib/*
+  - packages/dev/*
   - packages/nestjs/test/nest-11
   - deploy/examples/shop
 onlyBuiltDependencies:
@@ -17,7 +19,7 @@ ignoredBuiltDependencies:
 confirmModulesPurge: false
 patchedDependencies:
   # For its logger, which is not used here, Nest makes a date format and loads Node's `fetch`. Each adds about 30 ms to an agent's start.
-  '@nestjs/common@12.9.0': packages/tooling/patches/@nestjs__common@12.9.0.patch
+  '@nestjs/common@12.9.0': packages/dev/tooling/patches/@nestjs__common@12.9.0.patch
 # Without shell scripts around them, which take 8 ms of each call.
 preferSymlinkedExecutables: true
 # Otherwise the agent would get the optional parts of Nest that only `packages/nestjs` uses.

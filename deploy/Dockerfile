@@ -8,7 +8,7 @@ ARG NODE_IMAGE=node:26-bookworm-slim
 FROM ${NODE_IMAGE} AS program
 WORKDIR /usr/lib/tribune
 COPY dist ./
-COPY packages/tooling/bundle/code-cache.cjs /tmp/
+COPY packages/dev/tooling/bundle/code-cache.cjs /tmp/
 COPY deploy/docker /scripts
 RUN arch=$(node -p process.arch) \
  && case "$arch" in x64 | arm64) \

@@ -15,9 +15,11 @@ export default defineConfig({
   // The editor of policies has the server's own parser, whose imports are taken from their sources.
   resolve: {
     alias: {
-      '@tribune/formats/hcl': fileURLToPath(new URL('../formats/src/hcl/index.ts', import.meta.url)),
-      '@tribune/platform/coded-error': fileURLToPath(new URL('../platform/src/errors/coded-error.ts', import.meta.url)),
-      '@tribune/http-api/text': fileURLToPath(new URL('../http-api/src/text/quote-go.ts', import.meta.url)),
+      '@tribune/formats/hcl': fileURLToPath(new URL('../lib/formats/src/hcl/index.ts', import.meta.url)),
+      '@tribune/platform/coded-error': fileURLToPath(
+        new URL('../lib/platform/src/errors/coded-error.ts', import.meta.url),
+      ),
+      '@tribune/http-api/text': fileURLToPath(new URL('../lib/http-api/src/text/quote-go.ts', import.meta.url)),
     },
   },
   build: {

@@ -7,7 +7,7 @@ import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
 const folder = dirname(fileURLToPath(import.meta.url));
-const require = createRequire(join(folder, '../../../packages/tooling/package.json'));
+const require = createRequire(join(folder, '../../../packages/dev/tooling/package.json'));
 const compiler = require.resolve('typescript/package.json').replace('package.json', 'bin/tsc');
 
 /** Parts of Nest that it loads only where they are installed. */

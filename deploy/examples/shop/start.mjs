@@ -3,8 +3,8 @@
 import { spawnSync } from 'node:child_process';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { root, setUp } from '../../../packages/tooling/bin/setup.mjs';
-import { engine } from '../../../packages/tooling/containers/engine.mjs';
+import { root, setUp } from '../../../packages/dev/tooling/bin/setup.mjs';
+import { engine } from '../../../packages/dev/tooling/containers/engine.mjs';
 
 const folder = dirname(fileURLToPath(import.meta.url));
 
@@ -15,7 +15,7 @@ function run(command, ...argv) {
 
 const program = engine();
 await setUp();
-run(process.execPath, join(root, 'packages/tooling/bin/images.mjs'), 'agent');
+run(process.execPath, join(root, 'packages/dev/tooling/bin/images.mjs'), 'agent');
 run(process.execPath, join(folder, 'build.mjs'));
 run(program, 'build', '--tag', 'examples/shop', folder);
 run(program, 'compose', '--file', join(folder, 'compose.yaml'), 'up');

@@ -9,7 +9,7 @@ import { startHarness, type Harness } from './harness/agent-harness';
 import { asking, jsonOf, textOf } from './harness/ask';
 import { plainJson, type Recorded } from './harness/recorded-json';
 
-const CONFORMANCE = join(__dirname, '../../conformance');
+const CONFORMANCE = join(__dirname, '../../dev/conformance');
 
 interface Request {
   readonly name: string;

@@ -4,7 +4,7 @@
 import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import http from '../../http-api/dist/operations/index.js';
+import http from '../../lib/http-api/dist/operations/index.js';
 
 /** What the client asks. */
 const ASKED = [
@@ -28,7 +28,7 @@ const ASKED = [
 /** Whose rows it reads, and what these contain. */
 const READ = ['GET /v1/health/service/{service}', 'GET /v1/kv/{key}', 'PUT /v1/lease/register'];
 const file = fileURLToPath(new URL('../src/api/types.ts', import.meta.url));
-const tooling = fileURLToPath(new URL('../../tooling/', import.meta.url));
+const tooling = fileURLToPath(new URL('../../dev/tooling/', import.meta.url));
 
 const SCALARS = { string: 'string', boolean: 'boolean', integer: 'number', number: 'number', null: 'null' };
 const declarations = new Map();

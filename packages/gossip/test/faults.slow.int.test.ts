@@ -2,7 +2,7 @@ import { eventually } from '@tribune/testkit';
 import { rotateKeysUnderLoad } from '../src/testing/key-rotation';
 import { RelayedPool } from '../src/testing/relayed-pool';
 
-/** Short versions of the runs `packet-loss` and `key-rotation` in `packages/bench`. */
+/** Short versions of the runs `packet-loss` and `key-rotation` in `packages/dev/bench`. */
 describe('a pool over real sockets with faults', () => {
   it.concurrent.each([
     ['30 % of all packets are lost', 0.3],

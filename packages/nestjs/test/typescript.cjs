@@ -1,7 +1,7 @@
 // `node --require`: runs TypeScript files as Jest does, for tests that need processes of their own.
 const { readFileSync } = require('node:fs');
 const { transformSync } = require('@swc/core');
-const options = require('../../tooling/swc.cjs');
+const options = require('../../dev/tooling/swc.cjs');
 
 require.extensions['.ts'] = (module, filename) => {
   const { code } = transformSync(readFileSync(filename, 'utf8'), {

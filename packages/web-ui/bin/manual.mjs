@@ -2,9 +2,9 @@
 import { copyFile, mkdir, readFile, writeFile } from 'node:fs/promises';
 import { dirname, join, posix } from 'node:path';
 import MarkdownIt from 'markdown-it';
-import { repositoryLinks, slugify } from '../../manual/site/markdown.mjs';
-import { DOCS, linksOf, sections } from '../../manual/site/pages.mjs';
-import { writeRedirects } from '../../manual/site/redirects.mjs';
+import { repositoryLinks, slugify } from '../../dev/manual/site/markdown.mjs';
+import { DOCS, linksOf, sections } from '../../dev/manual/site/pages.mjs';
+import { writeRedirects } from '../../dev/manual/site/redirects.mjs';
 
 const htmlPathOf = (path) => path.replace(/(README|index)\.md(?=#|$)/, 'index.md').replace(/\.md(?=#|$)/, '.html');
 

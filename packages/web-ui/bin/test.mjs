@@ -4,8 +4,8 @@
 import { spawnSync } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { root, setUp } from '../../tooling/bin/setup.mjs';
-import { browserPath } from '../../tooling/suites/requirements.mjs';
+import { root, setUp } from '../../dev/tooling/bin/setup.mjs';
+import { browserPath } from '../../dev/tooling/suites/requirements.mjs';
 
 setUp();
 const known = JSON.parse(readFileSync(new URL('../test/browsers.json', import.meta.url), 'utf8'));

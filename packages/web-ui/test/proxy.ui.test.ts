@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { eventually, freePort, skipUnless } from '@tribune/testkit';
 import type { Page } from 'playwright-core';
-import { debianProgram, isInstalled, RunningClient } from '../../acceptance/src/client-program';
+import { debianProgram, isInstalled, RunningClient } from '../../dev/acceptance/src/client-program';
 import { Shop } from './harness/shop';
 import { TestProxy } from './harness/test-proxy';
 

@@ -1,7 +1,7 @@
 // It reads what the other browser tests have recorded, so it runs after them.
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { httpApi } from '../../http-api/src/operations';
+import { httpApi } from '../../lib/http-api/src/operations';
 import { writesOf } from './harness/written-calls';
 
 const HOME = join(__dirname, '..');

@@ -1,5 +1,5 @@
-import { errorCodeOfText } from '../../../platform/src/http/error-code-of-text';
-import { ERROR_CODE_HEADER, type ErrorCode } from '../../../platform/src/http/error-codes';
+import { errorCodeOfText } from '../../../lib/platform/src/http/error-code-of-text';
+import { ERROR_CODE_HEADER, type ErrorCode } from '../../../lib/platform/src/http/error-codes';
 
 /**
  * Why there is no answer, as the pages show it.

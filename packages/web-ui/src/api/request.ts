@@ -1,6 +1,6 @@
-import { addressOf, type Address, type ParametersOf } from '../../../http-api/src/description/address';
-import type { AnswerOf, BodyOf } from '../../../http-api/src/description/operation';
-import type { HttpApi, OperationName } from '../../../http-api/src/operations';
+import { addressOf, type Address, type ParametersOf } from '../../../lib/http-api/src/description/address';
+import type { AnswerOf, BodyOf } from '../../../lib/http-api/src/description/operation';
+import type { HttpApi, OperationName } from '../../../lib/http-api/src/operations';
 import { datacenter } from '../shell/router';
 import { settings } from '../settings';
 import { parseJson } from './json';

@@ -1,6 +1,6 @@
 import { useMemo } from 'preact/hooks';
-import { parseRules } from '../../../../../acl/src/rules/parse-rules';
-import type { PolicyRules } from '../../../../../acl/src/rules/rule';
+import { parseRules } from '../../../../../lib/acl/src/rules/parse-rules';
+import type { PolicyRules } from '../../../../../lib/acl/src/rules/rule';
 import { useAnswer } from '../../../live/answers';
 import { nodes, services } from '../../../live/tables';
 import { Icon } from '../../../parts/icon';

@@ -1,4 +1,4 @@
-import { parseRules } from '../../../../../acl/src/rules/parse-rules';
+import { parseRules } from '../../../../../lib/acl/src/rules/parse-rules';
 import { decidedBy, meaningsOf } from './meaning';
 
 const textsOf = (rules: string): readonly string[] => meaningsOf(parseRules(rules)).map(({ text }) => text);

@@ -1,4 +1,4 @@
-import type { PolicyRules, Rule } from '../../../../../acl/src/rules/rule';
+import type { PolicyRules, Rule } from '../../../../../lib/acl/src/rules/rule';
 
 /** A rule as a sentence. */
 export interface Meaning {

@@ -1,4 +1,4 @@
-import { parseRules } from '../../../../../acl/src/rules/parse-rules';
+import { parseRules } from '../../../../../lib/acl/src/rules/parse-rules';
 import { lacksNodes, unknownKinds } from './warnings';
 
 test.each([

@@ -1,6 +1,6 @@
-import { hclItems, jsonItems } from '../../../../../formats/src/hcl/syntax';
-import type { PolicyRules } from '../../../../../acl/src/rules/rule';
-import { STANZAS } from '../../../../../acl/src/rules/stanzas';
+import { hclItems, jsonItems } from '../../../../../lib/formats/src/hcl/syntax';
+import type { PolicyRules } from '../../../../../lib/acl/src/rules/rule';
+import { STANZAS } from '../../../../../lib/acl/src/rules/stanzas';
 
 /** Those of Consul Enterprise, and `identity`, which has no effect any more. */
 const OTHERS = /^(partition|namespace|identity)(_prefix)?$|^sentinel$/;

@@ -1,5 +1,5 @@
 jest.mock('../../../api/request', () => ({}));
-import { parseRules } from '../../../../../acl/src/rules/parse-rules';
+import { parseRules } from '../../../../../lib/acl/src/rules/parse-rules';
 import { policyName, serviceRules } from './service-policy';
 
 test('the rules let a token read one service with its nodes', () => {

@@ -1,0 +1,4 @@
+module.exports = {
+  ...require('../../dev/tooling/jest-preset.cjs')(__dirname),
+  setupFiles: ['<rootDir>/jest.setup.cjs'],
+};

@@ -1,0 +1,1 @@
+module.exports = require('../../dev/tooling/jest-preset.cjs')(__dirname);
