@@ -1,6 +1,6 @@
 // Lint rules that the linter does not include. The root's .oxlintrc.json says where they apply.
 import { dirname, relative, resolve, sep } from 'node:path';
-import { LAYERS, SIBLINGS } from './layers.mjs';
+import { COMPONENTS, LAYERS, PACKAGE_LAYERS, SIBLINGS } from './layers.mjs';
 
 const reportOn = (selectors, message) => ({
   create: (context) =>
@@ -53,10 +53,32 @@ const topOf = (source, path) =>
     .split(sep)[0]
     .replace(/\.tsx?$/, '') || 'index';
 
+/** It matches the `src` and the name of a package of the product. */
+const IN_PRODUCT = /^(.*\/packages\/(?:lib\/)?([^/]+)\/src)\//;
+
+/** A package imports only from its own layer and those below it, and a component no other component. */
+const packageLayers = {
+  create: (context) => {
+    const [, , name] = IN_PRODUCT.exec(context.filename) ?? [];
+    const layerOf = (one) => PACKAGE_LAYERS.findIndex((layer) => layer.includes(one));
+    if (!name) return {};
+    if (layerOf(name) < 0)
+      return { Program: (node) => context.report({ node, message: `Give ${name} a layer in tooling/layers.mjs.` }) };
+    const test = (path) => {
+      const [, other = name] = /^@tribune\/([^/]+)/.exec(path) ?? [];
+      return (
+        layerOf(other) < layerOf(name) || (other !== name && [name, other].every((one) => COMPONENTS.includes(one)))
+      );
+    };
+    const message = `${name} must not import a higher layer, another component or a package of dev/: see tooling/layers.mjs.`;
+    return withoutImportsOf({ test }, message).create(context);
+  },
+};
+
 /** A folder imports only from its own layer and those below it. Files directly in `src` are above all layers. */
 const layers = {
   create: (context) => {
-    const [, source, name] = /^(.*\/packages\/(?:lib\/|dev\/)?([^/]+)\/src)\//.exec(context.filename) ?? [];
+    const [, source, name] = IN_PRODUCT.exec(context.filename) ?? [];
     const folders = LAYERS[name];
     if (!folders) return {};
     const layerAt = (folder) => folders.findIndex((layer) => layer.includes(folder));
@@ -175,6 +197,7 @@ export default {
       'Consensus does not know the state store or the server around it.',
     ),
     layers,
+    'package-layers': packageLayers,
     'any-system': reportOn(
       [
         'MemberExpression[object.name=/^(process|os)$/][property.name="platform"]',
