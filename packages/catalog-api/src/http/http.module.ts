@@ -9,9 +9,10 @@ import {
 import { NO_ACCESS_CONTROL } from '@tribune/acl';
 import { Datacenters, PrimaryDatacenter, RemoteWrites, ServerWrites } from '@tribune/federation';
 import { OtherServers } from '@tribune/pipeline/forwarding';
-import { inSequence, messageOf, Telemetry, type Clock, type Logger, type Startable } from '@tribune/platform';
+import { inSequence, messageOf, type Clock, type Logger, type Startable } from '@tribune/platform';
 import { TenancySwitch, Writes } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
+import { Telemetry } from '@tribune/telemetry';
 import type { CatalogApiCollaborators } from '../core/collaborators';
 import type { QueryResources } from '../core/queries/query-run';
 import { constructed } from '../wiring/constructed';
