@@ -298,6 +298,8 @@ export interface ExecuteQueryResponse {
    * from the agent. It is absent if the result also depends on something else.
    */
   readonly selectionIndex?: string;
+  /** It tells a client agent which changes of these instances its stored result outlasts. Other callers can ignore it. */
+  readonly conditions?: string;
 }
 
 export interface VirtualAddressRequest {

@@ -233,7 +233,11 @@ export const DEFINITIONS: object = {
                   },
                 },
                 ExecuteQueryResponse: {
-                  oneofs: { _nearClient: { oneof: ['nearClient'] }, _selectionIndex: { oneof: ['selectionIndex'] } },
+                  oneofs: {
+                    _nearClient: { oneof: ['nearClient'] },
+                    _selectionIndex: { oneof: ['selectionIndex'] },
+                    _conditions: { oneof: ['conditions'] },
+                  },
                   fields: {
                     revision: { type: 'uint64', id: 1 },
                     found: { type: 'bool', id: 2 },
@@ -252,6 +256,7 @@ export const DEFINITIONS: object = {
                       protoName: 'selection_index',
                       options: { proto3_optional: true },
                     },
+                    conditions: { type: 'string', id: 13, options: { proto3_optional: true } },
                   },
                 },
                 VirtualAddressRequest: {
