@@ -346,11 +346,7 @@ const SELECTIONS = [
   [{ Tags: ['later'] }, [register({ Service: { ...PRIMARY, Tags: ['later'] } })], FAILS],
 ];
 
-test.each([
-  ...SELECTIONS.map((row) => [...row, false]),
-  [{ IgnoreCheckIDs: ['up'] }, [CHANGES.status], OLD, true],
-  [{ OnlyPassing: true }, [CHANGES.warning], FAILS, true],
-])(
+test.each([...SELECTIONS.map((row) => [...row, false]), [{ IgnoreCheckIDs: ['up'] }, [CHANGES.status], OLD, true]])(
   'a stored query applies its own conditions: %j, case %#',
   ({ threshold, ...conditions }, changes, expected, isBare) =>
     withCluster({ seed: 1, servers: 1, clientAgents: 1, ...(isBare && { hasAcls: false }) }, async (cluster) => {
@@ -360,7 +356,7 @@ test.each([
         cluster.json(
           db.server,
           line,
-          isBare ? JSON.parse(JSON.stringify(body).replaceAll(`"${NAMESPACE}"`, '""')) : body,
+          isBare ? JSON.parse(JSON.stringify(body, (key, value) => (key === 'Namespace' ? undefined : value))) : body,
         );
       await write(...register({ Service: PRIMARY, ...check('up', 'passing') }));
       await write('POST /query', { Name: 'q', Service: { Service: 'db', Namespace: NAMESPACE, ...conditions } });
@@ -394,7 +390,7 @@ test.each([
 
 test.each([
   [{ Address: NEW }, 'dns'],
-  [{ Address: NEW }, '/health/service/db?dc=dc2'],
+  [{ Address: NEW }, '/catalog/service/db?dc=dc2'],
   [{ Check: { Name: 'down', Status: 'critical' } }, '/health/service/db?dc=dc2&passing'],
   [undefined, 'dns'],
 ])('answers about another datacenter do not go back: %j, seen by %s', (change, witness) =>

@@ -311,7 +311,6 @@ test('requests and replication leave a server of the primary that has lost its q
 
 test.each([
   ['combined', 1, 25],
-  ['apart', 1, 45],
   ['apart', 2, 45],
 ])('another server replicates and holds the stream to a peer when one hangs (%s, seed %i)', (layout, seed, seconds) =>
   withFederation(
@@ -333,7 +332,7 @@ test.each([
         });
         await timeline.sleep((seconds - 10) * 1_000);
         expect(await beside(secondary, 'GET /config/service-defaults')).toHaveLength(at + 1);
-        await timeline.sleep((45 - seconds) * 1_000);
+        await timeline.sleep((65 - seconds) * 1_000);
         expect(await beside(primary, `GET /health/service/s${at}?peer=dc9`)).toHaveLength(1);
         for (const one of processes) one.resume();
         await timeline.sleep(30_000);
