@@ -1,6 +1,9 @@
+import { globSync } from 'node:fs';
+import { dirname } from 'node:path';
+import { checkDefinitionFromJson, externalDefinitionFrom } from '@tribune/model';
 import { check } from '../testing/runner-fixture';
 import { timeoutMsOf } from './probe';
-import { kindOf, outputBytesMaxOf, probeOf } from './probe-of';
+import { connects, kindOf, outputBytesMaxOf, probeOf } from './probe-of';
 
 test.each([
   [1, 1],
@@ -11,20 +14,50 @@ test.each([
   expect(timeoutMsOf(ns)).toBe(ms);
 });
 
+const FIELDS = {
+  http: { HTTP: 'http://x' },
+  tcp: { TCP: 'x:1' },
+  udp: { UDP: 'x:1' },
+  grpc: { GRPC: 'x:1' },
+  h2ping: { H2PING: 'x:1' },
+  script: { ScriptArgs: ['true'] },
+  docker: { ScriptArgs: ['true'], DockerContainerID: 'x' },
+  os_service: { OSService: 'x' },
+};
+const LIMITS = { outputBytesMax: 4096, dockerHost: 'unix:///x' };
+const parsed = (fields) => checkDefinitionFromJson({ Name: 'a', ...fields });
+
+test('each kind of check with a probe has its row in FIELDS of this file', () => {
+  // Only servers send pings, to external nodes.
+  const kinds = globSync('*/*-probe.ts', { cwd: __dirname }).map((path) => dirname(path).replaceAll('-', '_'));
+  expect([...Object.keys(FIELDS), 'ping'].sort()).toEqual(kinds.sort());
+});
+
+describe.each(Object.entries(FIELDS))('a check of the kind %s', (kind, fields) => {
+  test('has its field in check-definition.ts of http-api, and in TARGETS of check-rules.ts', () => {
+    expect(parsed({ ...fields, Interval: '1s' }).problems).toEqual([]);
+    expect(parsed(fields).problems).toMatchObject([{ field: 'Interval' }]);
+  });
+
+  test('has its name and its probe in probe-of.ts', () => {
+    const { definition } = parsed({ ...fields, Interval: '1s' });
+    expect(kindOf(definition)).toBe(kind);
+    expect(probeOf(definition, LIMITS)).toBeDefined();
+  });
+
+  test('is either refused in external-check.ts, or servers run it behind the address guard', () => {
+    const external = externalDefinitionFrom(fields);
+    expect(external).toBeDefined();
+    const isGuarded = probeOf(parsed(fields).definition, { ...LIMITS, guard: () => [] }) !== undefined;
+    expect([isGuarded, connects(parsed(fields).definition)]).toEqual(Array(2).fill(typeof external === 'object'));
+  });
+});
+
 test.each([
-  ['http', { http: 'http://x' }],
-  ['tcp', { tcp: 'x:1' }],
-  ['udp', { udp: 'x:1' }],
-  ['grpc', { grpc: 'x:1' }],
-  ['h2ping', { h2ping: 'x:1' }],
-  ['script', { args: ['true'] }],
-  ['docker', { args: ['true'], dockerContainerId: 'x' }],
   ['ttl', { ttlNs: 1 }],
   ['alias', { aliasService: 'x' }],
-])('%s is recognized by its field', (kind, given) => {
-  expect(kindOf(check(given))).toBe(kind);
-  const isRun = probeOf(check(given), { outputBytesMax: 4096, dockerHost: 'unix:///x' }) !== undefined;
-  expect(isRun).toBe(!['ttl', 'alias'].includes(kind));
+])('%s is recognized by its field, and has no probe', (kind, given) => {
+  expect([kindOf(check(given)), probeOf(check(given), LIMITS)]).toEqual([kind, undefined]);
 });
 
 test('a check can have a lower output limit than the agent, not a higher one', () => {
