@@ -29,8 +29,9 @@ describe('an agent with several instances of its front ends', () => {
   const starts = (): number => agent.process.output.split('catalog-api is ready').length;
 
   it('replicates in one of the instances', async () => {
-    await agent.process.prints(/replication failed, retrying/);
-    expect(agent.process.output.match(/replication started/g)).toHaveLength(1);
+    const status = async () => JSON.parse((await agent.http.send('GET', '/v1/internal/replication')).text);
+    await eventually('an attempt to reach the source', async () => (await status()).length > 0);
+    expect(await status()).toMatchObject([{ Type: 'kv', LastSuccess: null }]);
   });
 
   onLinux('/proc').test('is linearizable, also while an instance is killed and replaced', async () => {

@@ -1,6 +1,6 @@
 import { rootCertificates } from 'node:tls';
 import { onLinux } from '../../../../dev/testkit/src/skipping';
-import { TestAuthority } from '../testing';
+import { TestAuthority } from '../../../formats/src/testing/test-authority';
 import { systemAuthorities, systemAuthorityWarnings } from './system-authorities';
 
 let bundle, directory, own;
