@@ -54,8 +54,8 @@ export class KvHandlers {
 
   private rulesOf(...[token, sender, named]: Asker) {
     const limits = this.rules.of(sender);
-    const { kvMaxValueSize: valueBytesMax, allowsAnyKey } = limits;
-    const forwarded: Asker = [token, sender && { ...sender, valueBytesMax, allowsAnyKey }, named];
+    const { kvMaxValueSize: valueBytesMax, txnMaxReqLen, allowsAnyKey } = limits;
+    const forwarded: Asker = [token, sender && { ...sender, valueBytesMax, txnMaxReqLen, allowsAnyKey }, named];
     return { limits, forwarded, agentBytesMax: this.given.permits && Math.min(valueBytesMax, COMMAND_BYTES_MAX) };
   }
 }

@@ -55,7 +55,7 @@ import type { Forwarding } from './methods';
 import type { List, RowKind } from './pages';
 import type { PublicState } from './public-state';
 import { ENTRIES, KEYS } from './row-kinds';
-import { keyProblem } from '../core/kv/key-rules';
+import { keyProblem, txnBytesMax } from '../core/kv/key-rules';
 
 const under = (prefix: StoredName): readonly Topic[] => [{ kind: 'kvPrefix', prefix }];
 const UINT64_MAX = 2n ** 64n - 1n;
@@ -150,7 +150,7 @@ export class PublicKv implements Forwarding<KvApi> {
   checkStored(key: StoredName, value: Uint8Array): void {
     checkKey('key', key);
     checkAccepted('key', { verb: 'set', key }, this.collaborators.limits);
-    checkValue('value', value, this.collaborators.limits.kvMaxValueSize);
+    checkSize('value', value.length, this.collaborators.limits.kvMaxValueSize);
   }
 
   async txn(operations: readonly KvTxnOp[], { message }: Reasoned = {}): Promise<KvTxnOutcome | Forward> {
@@ -158,6 +158,8 @@ export class PublicKv implements Forwarding<KvApi> {
     if (operations.length > KV_TXN_OPERATIONS_MAX)
       throw invalidArgument('ops', `has more than ${KV_TXN_OPERATIONS_MAX} operations`);
     operations.forEach((operation, at) => checkOperation(operation, at, this.collaborators.limits));
+    const bytes = operations.reduce((sum, one) => sum + ('value' in one ? one.value.length : 0), 0);
+    checkSize('ops', bytes, txnBytesMax(this.collaborators.limits));
     const commands = operations.map((operation): TxnOperation => ({ kind: 'kv', operation }));
     return isReadOnlyTxn(commands)
       ? this.readTxn(
@@ -246,7 +248,7 @@ function checkOperation(operation: KvTxnOp, position: number, limits: KeyLimits)
   const isTree = operation.verb === 'get-tree' || operation.verb === 'delete-tree';
   if (!isTree) checkKey(`${field}.key`, operation.key);
   checkAccepted(`${field}.key`, operation, limits);
-  if ('value' in operation) checkValue(`${field}.value`, operation.value, limits.kvMaxValueSize);
+  if ('value' in operation) checkSize(`${field}.value`, operation.value.length, limits.kvMaxValueSize);
   if ('flags' in operation) checkFlags(`${field}.flags`, operation.flags);
   if ('session' in operation && operation.session === '') throw invalidArgument(`${field}.session`, 'is empty');
 }
@@ -265,8 +267,8 @@ function checkAccepted(field: string, { verb, key }: Pick<KvTxnOp, 'verb' | 'key
   if (problem !== undefined) throw invalidArgument(field, `is refused: ${problem}`);
 }
 
-function checkValue(field: string, value: Uint8Array, bytesMax: number): void {
-  if (value.length > bytesMax) throw invalidArgument(field, `has ${value.length} bytes, more than ${bytesMax}`);
+function checkSize(field: string, bytes: number, bytesMax: number): void {
+  if (bytes > bytesMax) throw invalidArgument(field, `has ${bytes} bytes, more than ${bytesMax}`);
 }
 
 function checkFlags(field: string, flags: bigint): void {

@@ -83,6 +83,10 @@ describe('settings that only the client agent has hold for the requests that it 
     expect(await statusOf(agent, 'PUT /kv/large', LARGE, CHUNKED)).toBe(200);
     expect(await statusOf(server, 'PUT /kv/large', LARGE)).toBe(413);
     expect((await ask(agent, 'PUT /kv/large', 'x'.repeat(700_001))).text).toContain('max size: 700000 bytes');
+    const twice = (bytes) => ({ ops: ['a', 'b'].map((key) => ({ verb: 'SET', key, value: Buffer.alloc(bytes) })) });
+    expect(await grpcStatusOf(agent, 'txn', twice(450_000))).toBe('OK');
+    expect(await grpcStatusOf(agent, 'txn', twice(450_001))).toBe('INVALID_ARGUMENT');
+    for (const one of [server, client]) expect(await grpcStatusOf(one, 'txn', twice(300_000))).toBe('INVALID_ARGUMENT');
   });
 
   test.each([

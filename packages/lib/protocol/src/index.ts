@@ -213,7 +213,7 @@ export {
   forwardedKeyLimits,
   KEY_LIMITS_HEADER,
   keyLimitHeaders,
-  valueLimitOf,
+  jointKeyLimits,
   type KeyLimits,
 } from './client/key-limits';
 export { connectState, type StateClient } from './client/state-client';

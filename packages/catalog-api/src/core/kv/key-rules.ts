@@ -1,6 +1,6 @@
 import { percentDecode } from '@tribune/platform/http';
 import { Inject, Injectable } from '@nestjs/common';
-import { valueLimitOf, type KeyLimits, type Sender } from '@tribune/protocol';
+import { jointKeyLimits, type KeyLimits, type Sender } from '@tribune/protocol';
 import type { View } from '@tribune/state-store';
 import type { CatalogApiOptions } from '../../wiring/options';
 import { OPTIONS, VIEW } from '../../wiring/tokens';
@@ -32,11 +32,12 @@ export class KeyRules {
   /** Returns the limits of a call that another agent may have forwarded with its own. */
   of(sender: Sender | undefined): KeyLimits {
     const { own } = this;
-    if (sender?.valueBytesMax === undefined) return own;
-    const kvMaxValueSize = valueLimitOf(sender.valueBytesMax, own.kvMaxValueSize);
-    return { ...own, kvMaxValueSize, allowsAnyKey: own.allowsAnyKey || sender.allowsAnyKey === true };
+    return sender?.valueBytesMax ? jointKeyLimits({ ...sender, kvMaxValueSize: sender.valueBytesMax }, own) : own;
   }
 }
+
+/** A transaction can always be as large as one value. */
+export const txnBytesMax = (limits: KeyLimits): number => Math.max(limits.kvMaxValueSize, limits.txnMaxReqLen);
 
 /** These verbs can create a key. Reads and deletions still reach the keys that were stored without a check. */
 const STORES: ReadonlySet<string> = new Set(['set', 'cas', 'lock', 'unlock']);

@@ -13,7 +13,10 @@ export interface KV {
   delete(request: Given<DeleteRequest>, options?: CallOptions): Promise<DeleteResponse>;
   /** Lists the entries or keys with a prefix, in byte order. */
   list(request: Given<ListRequest>, options?: CallOptions): Promise<ListResponse>;
-  /** Atomic: applies all of up to 128 operations, or none. FAILED_PRECONDITION: the results would be too large, and nothing was applied. */
+  /**
+   * Atomic: applies all of up to 128 operations, or none. Their values may have 512 KiB together (`limits.txn_max_req_len`).
+   * FAILED_PRECONDITION: the results would be too large, and nothing was applied.
+   */
   txn(request: Given<TxnRequest>, options?: CallOptions): Promise<TxnResponse>;
   /**
    * Everything under one prefix: a snapshot, then deltas. Resume on any server with the last revision seen; if the deltas since

@@ -18,6 +18,8 @@ export interface Sender extends Pick<Origin, 'node' | 'address'> {
   readonly defaultIntention?: 'allow' | 'deny' | undefined;
   /** The `kv_max_value_size` of that agent, if it has forwarded the request. */
   readonly valueBytesMax?: number;
+  /** Its `txn_max_req_len`. */
+  readonly txnMaxReqLen?: number;
   /** Its `disable_kv_key_validation`. */
   readonly allowsAnyKey?: boolean;
   /** That agent has verified the token of a DNS query, for a gateway that has no tokens. */

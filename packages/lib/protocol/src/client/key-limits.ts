@@ -30,23 +30,30 @@ export const areDefaultKeyLimits = (limits: KeyLimits): boolean =>
  * Returns the limit of a value that passes an agent and a server. A limit that was lowered on either holds, and otherwise the
  * higher one does, so that it need only be raised where the large values are written.
  */
-export function valueLimitOf(agent: number, server: number): number {
+function valueLimitOf(agent: number, server: number): number {
   const lower = Math.min(agent, server);
   return lower < KV_VALUE_BYTES_MAX ? lower : Math.max(server, Math.min(agent, LARGEST_SIZES.kvMaxValueSize));
 }
 
-/** Returns the limits of a forwarded request. A key is accepted if the agent or this server accepts it. */
+/** Returns the limits of a request that an agent has forwarded with these. A key is accepted if the agent or this server accepts it. */
+export function jointKeyLimits(agent: Partial<KeyLimits>, own: KeyLimits): KeyLimits {
+  const [value, txn] = [agent.kvMaxValueSize, agent.txnMaxReqLen].map((size = 0) =>
+    size > 0 ? size : KV_VALUE_BYTES_MAX,
+  );
+  return {
+    kvMaxValueSize: valueLimitOf(value!, own.kvMaxValueSize),
+    txnMaxReqLen:
+      txn! < KV_VALUE_BYTES_MAX ? txn! : Math.max(own.txnMaxReqLen, Math.min(txn!, LARGEST_SIZES.txnMaxReqLen)),
+    allowsAnyKey: own.allowsAnyKey || agent.allowsAnyKey === true,
+    allowsUnprintable: own.allowsUnprintable || agent.allowsUnprintable === true,
+  };
+}
+
 export function forwardedKeyLimits(headers: IncomingHttpHeaders, own: KeyLimits): KeyLimits {
   const given = headers.connection === KEY_LIMITS_HEADER ? String(headers[KEY_LIMITS_HEADER]).split(',') : [];
-  const [value = 0, txn = 0, anyKey, unprintable] = given.map(Number);
-  const orDefault = (size: number): number => (size > 0 ? size : KV_VALUE_BYTES_MAX);
-  return {
-    kvMaxValueSize: valueLimitOf(orDefault(value), own.kvMaxValueSize),
-    txnMaxReqLen:
-      txn > 0 && txn < KV_VALUE_BYTES_MAX
-        ? txn
-        : Math.max(own.txnMaxReqLen, Math.min(orDefault(txn), LARGEST_SIZES.txnMaxReqLen)),
-    allowsAnyKey: own.allowsAnyKey || anyKey === 1,
-    allowsUnprintable: own.allowsUnprintable || unprintable === 1,
-  };
+  const [kvMaxValueSize, txnMaxReqLen, anyKey, unprintable] = given.map(Number);
+  return jointKeyLimits(
+    { kvMaxValueSize, txnMaxReqLen, allowsAnyKey: anyKey === 1, allowsUnprintable: unprintable === 1 },
+    own,
+  );
 }

@@ -8,6 +8,7 @@ import { PRINTABLE } from './permission';
 export const SENDER_METADATA = 'x-tribune-sender-bin';
 
 const VALUE_LIMIT_METADATA = 'x-tribune-value-limit';
+const TXN_LIMIT_METADATA = 'x-tribune-txn-limit';
 const ANY_KEY_METADATA = 'x-tribune-any-key';
 const KNOWN_TOKEN_METADATA = 'x-tribune-known-token';
 const DEFAULT_INTENTION_METADATA = 'x-tribune-default-intention';
@@ -53,6 +54,7 @@ export function withSender(metadata: Metadata, sender: Sender | undefined): Meta
   const own = metadata.clone();
   own.set(SENDER_METADATA, Buffer.from(`${sender.address} ${senderNode(sender)}`));
   if (sender.valueBytesMax !== undefined) own.set(VALUE_LIMIT_METADATA, String(sender.valueBytesMax));
+  if (sender.txnMaxReqLen) own.set(TXN_LIMIT_METADATA, String(sender.txnMaxReqLen));
   if (sender.allowsAnyKey) own.set(ANY_KEY_METADATA, '1');
   if (sender.hasKnownToken) own.set(KNOWN_TOKEN_METADATA, '1');
   if (sender.defaultIntention === 'deny') own.set(DEFAULT_INTENTION_METADATA, 'deny');
@@ -71,7 +73,8 @@ function decoded(text: string, { metadata }: Call): Sender {
   };
   if (metadata.get(KNOWN_TOKEN_METADATA).length > 0) return { ...sender, hasKnownToken: true };
   const valueBytesMax = Number(metadata.get(VALUE_LIMIT_METADATA)[0]);
-  return valueBytesMax > 0 ? { ...sender, valueBytesMax } : sender;
+  const txnMaxReqLen = Number(metadata.get(TXN_LIMIT_METADATA)[0]);
+  return { ...sender, ...(valueBytesMax > 0 && { valueBytesMax }), ...(txnMaxReqLen > 0 && { txnMaxReqLen }) };
 }
 
 /** `10.0.0.1:5000`, `::1:5000`, `[::1]:5000` or `unix:/path`. */

@@ -15,7 +15,7 @@ import { decodeBytes } from '../../decode-body';
 import type { CatalogApiOptions } from '../../../wiring/options';
 import { QueryRun, type QueryResources } from '../../../core/queries/query-run';
 import { OPTIONS, PERMITS, QUERY_RESOURCES } from '../../../wiring/tokens';
-import { keyProblem } from '../../../core/kv/key-rules';
+import { keyProblem, txnBytesMax } from '../../../core/kv/key-rules';
 import { BULK_KEYS_MAX } from '../kv/bulk-limits';
 import { bulkBytesMax, checkBulk, isBulk } from './bulk-request';
 import { operationCodeOf } from '../kv/operation-code';
@@ -80,8 +80,7 @@ export class TxnController {
   }
 
   private async bodyOf(call: Call): Promise<Buffer> {
-    const { kvMaxValueSize, txnMaxReqLen } = call.keyLimits;
-    const bytesMax = Math.max(kvMaxValueSize, txnMaxReqLen, isBulk(call) ? await bulkBytesMax(call) : 0);
+    const bytesMax = Math.max(txnBytesMax(call.keyLimits), isBulk(call) ? await bulkBytesMax(call) : 0);
     return call.body(
       bytesMax,
       (size) => `Request body(${size} bytes) too large, max size: ${bytesMax} bytes. ${SIZE_HELP}`,
