@@ -211,7 +211,11 @@ export class PublicCatalog implements Forwarding<CatalogApi> {
     const found = { ...order, dnsTtl: DNS.TTL, datacenter, failovers, ...(selectionIndex && { selectionIndex }) };
     return {
       ...response,
-      value: { ...this.result(Service.Service, instances), ...found, conditions: queries.conditionsOf(executed) },
+      value: {
+        ...this.result(Service.Service, instances),
+        ...found,
+        conditions: queries.conditionsOf(executed, execution),
+      },
       ...(await this.told(executed.isFiltered)),
     };
   }

@@ -52,7 +52,7 @@ export function servePublicGrpc(
       addRelay(server, name, { ...discovery, sender: (one) => relayedSender(one, name, options) });
   server.add(
     'tribune.catalog.v1.Catalog',
-    catalogService((...call) => api.catalogFor(...clientOf(...call)), options.tenancy),
+    catalogService((...call) => api.catalogFor(...clientOf(...call)), options.tenancy, options.callers),
   );
   server.add(
     'tribune.kv.v1.KV',

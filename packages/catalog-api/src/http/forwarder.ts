@@ -1,5 +1,6 @@
 import type { Agent } from 'node:http';
 import {
+  CONDITIONS,
   RequestRelay,
   tokenAbroad,
   withWanAddresses,
@@ -82,9 +83,11 @@ export class Forwarder {
       target,
       body: call.bodyRead,
       hasRead: (body) => (call.bodyRead = body),
-      headers: areDefaultKeyLimits(keyLimits)
-        ? ofMesh
-        : [...ofMesh, ...Object.entries(keyLimitHeaders(keyLimits)).flat()],
+      headers: [
+        ...ofMesh,
+        ...(areDefaultKeyLimits(keyLimits) ? [] : Object.entries(keyLimitHeaders(keyLimits)).flat()),
+        ...(call.route === '/v1/query/' && this.collaborators.stored ? [CONDITIONS, '1'] : []),
+      ],
       origin: caller.origin,
       token: to === 'server' ? caller.token : tokenAbroad(caller),
       sharedKey: sharedKey(call, destination),

@@ -1,7 +1,7 @@
 /** These functions read and update the nodes, instances and checks in the body of a stored response. */
 import { gunzipSync } from 'node:zlib';
 import { encodeJson, isObject, type JsonLayout } from '@tribune/http-api';
-import type { ChangesOf, RowChange, ShownRow } from '@tribune/replica';
+import { placeOf, type ChangesOf, type RowChange, type ShownRow } from '@tribune/replica';
 import { inPartition, qualify, tenant, type StoredName } from '@tribune/tenancy';
 
 /** A larger response is not compared with other answers. */
@@ -72,13 +72,14 @@ function rowsIn(value: unknown, outer?: StoredName): readonly ShownRow[] {
   if (!isObject(value)) return [];
   const { Node, Nodes, Service, Checks, Services } = value;
   if (Nodes !== undefined)
-    return value['Failovers'] === 0 && !value['PeerName']
-      ? [{ service: rowsOfRecord(value)[0]!.service }, ...rowsIn(Nodes)]
-      : [];
+    return [{ service: rowsOfRecord(value)[0]!.service, place: placeIn(value) }, ...rowsIn(Nodes)];
   if (!isObject(Node)) return rowsOfRecord(value, outer);
   const [own] = rowsOfRecord(Node);
   return [own ?? {}, ...rowsIn([Service, Checks, isObject(Services) ? Object.values(Services) : Services], own?.node)];
 }
+
+const placeIn = ({ Failovers, Datacenter, PeerName }: Fields): string | undefined =>
+  PeerName ? placeOf('', PeerName as string) : Failovers ? placeOf(Datacenter as string) : undefined;
 
 /** An instance in the catalog's format includes its node. */
 function rowsOfRecord(record: Readonly<Record<string, unknown>>, outer?: StoredName): readonly ShownRow[] {
@@ -86,13 +87,13 @@ function rowsOfRecord(record: Readonly<Record<string, unknown>>, outer?: StoredN
   const own = tenant(text('Partition'), text('Namespace'));
   const named = (name: string): StoredName | undefined => (text(name) ? qualify(own, text(name)!) : undefined);
   const node = text('Node') ? inPartition(own.partition, text('Node')!) : outer;
-  const createIndex = Number(record['CreateIndex'] ?? 0);
+  const [createIndex, modifyIndex] = [record['CreateIndex'], record['ModifyIndex']].map((index) => Number(index ?? 0));
   const [checkId, serviceId, serviceName] = [named('CheckID'), named('ServiceID'), named('ServiceName')];
   const instance = (prefix: string): ShownRow => ({
-    ...{ node, createIndex, id: named(`${prefix}ID`), address: text(`${prefix}Address`) },
+    ...{ node, createIndex, modifyIndex, id: named(`${prefix}ID`), address: text(`${prefix}Address`) },
     ...{ port: Number(record[`${prefix}Port`] ?? 0), tags: record[`${prefix}Tags`] as ShownRow['tags'] },
   });
-  if (checkId) return [{ node, checkId, serviceId, serviceName, status: text('Status'), createIndex }];
+  if (checkId) return [{ node, checkId, serviceId, serviceName, status: text('Status'), createIndex, modifyIndex }];
   if (text('Service')) return [{ ...instance(''), service: named('Service') }];
   const address = text('Address');
   return serviceName
@@ -100,5 +101,5 @@ function rowsOfRecord(record: Readonly<Record<string, unknown>>, outer?: StoredN
         { node, address },
         { ...instance('Service'), service: serviceName },
       ]
-    : [{ node, address, createIndex }];
+    : [{ node, address, createIndex, modifyIndex }];
 }

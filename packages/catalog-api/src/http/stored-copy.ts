@@ -5,13 +5,15 @@ import { keyOf, type Stored } from '@tribune/pipeline';
 import { ownedBuffer } from '@tribune/platform';
 import {
   isDiscoveryTopic,
-  markAbroad,
+  PASSING,
+  placeOf,
   type ChangesOf,
   type Question,
   type ServerResult,
   type ShownRow,
   type StoredAnswers,
 } from '@tribune/replica';
+import type { Topic } from '@tribune/protocol';
 import { inPartition, qualify } from '@tribune/tenancy';
 import { acceptedAgeS } from './cache-control';
 import type { Call } from './call';
@@ -20,7 +22,7 @@ import { encodedLength, type Reply } from './reply';
 import { revisedResult, rowsOfBody } from './stored-body';
 
 const NOT_IN_KEY: ReadonlySet<string> = new Set(['index', 'wait', 'token', 'stale', 'max_stale', 'cached']);
-/** With any other parameter, a response can lack instances that exist. */
+/** With any other parameter, nothing tells which instances a response lacks. */
 const HIDE_NOTHING: ReadonlySet<string> = new Set([
   ...NOT_IN_KEY,
   'consistent',
@@ -29,7 +31,10 @@ const HIDE_NOTHING: ReadonlySet<string> = new Set([
   'ns',
   'partition',
   'near',
+  'peer',
+  'passing',
 ]);
+const LISTS_ALL = /^\/v1\/(catalog\/(node|node-services|service)|health\/service)\/$/;
 const OF_SUBJECT = /^\/v1\/(?:catalog|health)\/(?:(node|node-services)|service|checks|connect)\/$/;
 /** A body of this length is `null`, or an empty list or map. */
 const EMPTY_BYTES_MAX = 'null\n'.length;
@@ -38,38 +43,43 @@ const EMPTY_BYTES_MAX = 'null\n'.length;
 const isDiscovery = ({ isRead, reach, route, tail }: Call): boolean =>
   isRead && (reach.isDiscovery || (route === '/v1/query/' && tail.endsWith('/execute')));
 
-function listingOf(call: Call): Question['listing'] {
-  const { route, query, topics, caller } = call;
-  const isOfNode = route === '/v1/catalog/node/' || route === '/v1/catalog/node-services/';
-  const isOfService = route === '/v1/catalog/service/' || route === '/v1/health/service/';
-  if (!(isOfNode || isOfService) || !topics || !call.isOfThisDatacenter || caller.isTenantUnknown) return undefined;
-  if (query.canonical(HIDE_NOTHING) !== '') return undefined;
-  if (isOfNode)
-    return {
-      topic: { kind: 'node', node: inPartition(call.tenant.partition, call.tail) },
-      namespace: call.tenant.namespace,
-    };
-  const topic = topics.find(({ kind }) => kind === 'service');
-  return topic && { topic };
+function subjectOf({ route, tail, tenant }: Call): Topic | undefined {
+  const [isOfSubject, isOfNode] = OF_SUBJECT.exec(route) ?? [];
+  if (isOfNode) return { kind: 'node', node: inPartition(tenant.partition, tail) };
+  return isOfSubject ? { kind: 'service', service: qualify(tenant, tail) } : undefined;
 }
 
-function abroadOf({ route, tail, tenant, datacenter, query }: Call): Question['abroad'] {
-  const [isOfSubject, isOfNode] = OF_SUBJECT.exec(route) ?? [];
-  if (!isOfSubject || query.has('peer')) return undefined;
-  return isOfNode
-    ? markAbroad(datacenter, { kind: 'node', node: inPartition(tenant.partition, tail) })
-    : markAbroad(datacenter, { kind: 'service', service: qualify(tenant, tail) });
+function listingOf(call: Call, place: string | undefined): Question['listing'] {
+  const { route, query, topics, caller } = call;
+  if (!LISTS_ALL.test(route) || !(place || topics) || caller.isTenantUnknown) return undefined;
+  if (query.canonical(HIDE_NOTHING) !== '' || (query.has('passing') && !place)) return undefined;
+  const topic = subjectOf(call)!;
+  return {
+    topic,
+    namespace: topic.kind === 'node' ? call.tenant.namespace : query.has('passing') ? PASSING : undefined,
+  };
 }
+
+/** The instances of a sameness group can be from any of its members. */
+const placeOfCall = ({ query, isOfThisDatacenter, datacenter }: Call): string | undefined =>
+  query.has('sg') || query.has('sameness-group')
+    ? undefined
+    : placeOf(isOfThisDatacenter ? '' : datacenter, query.get('peer'));
 
 function showsOf(call: Call): Question['shows'] {
   if (call.route === '/v1/catalog/nodes') return 'nodes';
   return call.route.startsWith('/v1/catalog/') ? 'addresses' : undefined;
 }
 
-const executionOf = ({ tail, query, layout }: Call): Pick<Question, 'shows' | 'query' | 'revise'> => ({
+const executionOf = (
+  { tail, query, layout }: Call,
+  place: string | undefined,
+): Pick<Question, 'shows' | 'query' | 'revise'> => ({
   shows: 'selection',
   query:
-    Number(query.get('limit')) || query.has('connect') ? undefined : tail.slice(0, -'/execute'.length).toLowerCase(),
+    Number(query.get('limit')) || query.has('connect')
+      ? undefined
+      : (place ? `${place}/` : '') + tail.slice(0, -'/execute'.length).toLowerCase(),
   revise: (text, changesOf) => revisedResponse(text, layout, changesOf),
 });
 
@@ -79,6 +89,7 @@ export function questionOf(call: Call): Question | undefined {
   const isCached = call.isRead && query.has('cached');
   if (!isCached && !isDiscovery(call)) return undefined;
   const acceptsOld = isCached || query.has('stale') || query.has('max_stale');
+  const place = isDiscovery(call) ? placeOfCall(call) : undefined;
   const maxStaleMs = (parseGoDuration(query.get('max_stale')) || Infinity) / 1e6;
   return {
     secret: call.caller.token,
@@ -90,14 +101,15 @@ export function questionOf(call: Call): Question | undefined {
     ),
     isDiscovery: isDiscovery(call),
     topics: (call.reach.isDiscovery && call.topics?.filter(isDiscoveryTopic)) || [],
-    abroad: call.isOfThisDatacenter ? undefined : abroadOf(call),
+    place,
+    subject: place ? subjectOf(call) : undefined,
     ageMsMax: acceptsOld ? Math.min(acceptedAgeS(call) * 1000, maxStaleMs) : undefined,
     isCached,
     isBlocking: Number(query.get('index')) > 0 && !call.hasWaited,
     list: call.path,
     shows: showsOf(call),
-    listing: listingOf(call),
-    ...(call.route === '/v1/query/' && isDiscovery(call) && call.isOfThisDatacenter && executionOf(call)),
+    listing: listingOf(call, place),
+    ...(call.route === '/v1/query/' && isDiscovery(call) && executionOf(call, place)),
     merged: query.has('merge-central-config') ? { connect: call.route.endsWith('/connect/') } : undefined,
   };
 }
@@ -136,7 +148,7 @@ export function keepResponse(
       { statusCode, statusMessage, rawHeaders },
       body,
       isGzipped,
-      question.topics.length > 0 || question.shows === 'selection',
+      question.topics.length > 0 || question.place !== undefined || question.shows === 'selection',
     ),
   });
 }

@@ -1,21 +1,22 @@
 import { INSTANCE_IDS, type CatalogApi, type ReadOptions, type Topic } from '@tribune/protocol';
-import { markAbroad, type Question, type StoredAnswers } from '@tribune/replica';
+import { placeOf, type Question, type StoredAnswers } from '@tribune/replica';
 import { serviceHealth } from '@tribune/state-store';
 import { ADDRESSES, instancesOf, NODES, resultOfQuery, rowsOf } from './stored-lists';
 import { StoredSource, type Asked } from './stored-source';
 
 type Where = ReadOptions & { readonly datacenter?: string; readonly peer?: string; readonly samenessGroup?: string };
 
-const placed = (topic: Topic, datacenter: string | undefined): Pick<Question, 'topics' | 'abroad'> =>
-  datacenter ? { topics: [], abroad: markAbroad(datacenter, topic) } : { topics: [topic] };
+const placed = (topic: Topic, datacenter: string | undefined): Pick<Question, 'topics' | 'place' | 'subject'> =>
+  datacenter ? { topics: [], place: placeOf(datacenter), subject: topic } : { topics: [topic] };
 
 /** The catalog for a client agent's DNS. While no server responds, it gives the stored answers, and fails at once without one. */
 export function storedCatalog(catalog: CatalogApi, token: () => string, stored: StoredAnswers | undefined): CatalogApi {
   if (!stored?.hasDiscovery) return catalog;
   const source = new StoredSource(stored, token);
-  const ask = <T>(name: string, query: Where | undefined, read: () => Promise<T>, local: Asked<T>): Promise<T> => {
+  const ask = <T>(name: string, query: Where | undefined, read: () => Promise<T>, asked: Asked<T>): Promise<T> => {
     if (query?.consistency === 'linearizable') return read();
-    return source.ask([name, query], read, query?.datacenter || query?.peer || query?.samenessGroup ? {} : local);
+    const question = { ...asked.question, place: placeOf(query?.datacenter, query?.peer) };
+    return source.ask([name, query], read, query?.samenessGroup ? {} : { ...asked, question });
   };
   const methods: Partial<CatalogApi> = {
     watch(service, options, signal) {
@@ -23,7 +24,7 @@ export function storedCatalog(catalog: CatalogApi, token: () => string, stored: 
       const topic = { kind: 'service', service } as const;
       return source.watch(options, signal, {
         name: JSON.stringify(['watch', service, connect, datacenter]),
-        question: { ...placed(topic, datacenter), listing: datacenter || connect ? undefined : { topic } },
+        question: { ...placed(topic, datacenter), listing: connect ? undefined : { topic } },
         itemsOf: (tables) => serviceHealth(tables, service, { connect }).value,
         open: (from, until) => catalog.watch(service, { ...options, ...from }, until),
         rowsOf,

@@ -1,7 +1,14 @@
 // DNS needs only some items of these results, so a stored one takes over newer values, and loses the items that are gone.
 import type { CheckServiceNode, Node } from '@tribune/model';
-import type { InstancesQuery, QueryExecution, QueryResponse, Revisioned } from '@tribune/protocol';
-import { encodeConditions, type ChangesOf, type Question, type RowChange, type ShownRow } from '@tribune/replica';
+import type { InstancesQuery, QueryExecution, QueryResponse, QueryResult, Revisioned } from '@tribune/protocol';
+import {
+  encodeConditions,
+  placeOf,
+  type ChangesOf,
+  type Question,
+  type RowChange,
+  type ShownRow,
+} from '@tribune/replica';
 import { inDefaultTenant } from '@tribune/tenancy';
 import type { Asked } from './stored-source';
 
@@ -53,7 +60,7 @@ const listOf = <Item>(items: Items<Item>): Asked<Revisioned<readonly Item[]>> =>
 });
 
 export function instancesOf({ passingOnly: onlyPassing = false, tags = [] }: InstancesQuery) {
-  const demands = { onlyPassing, tags, ignoredChecks: [], isProtected: false, findsOthers: true };
+  const demands = { onlyPassing, tags, ignoredChecks: [], threshold: 0, findsOthers: true };
   return listOf({ ...HEALTHY, conditionsOf: (given) => encodeConditions(demands, given) });
 }
 
@@ -76,17 +83,20 @@ const reviseQuery: Question['revise'] = (text, changesOf) => {
   return instances && JSON.stringify({ ...response, value: { ...value, instances } });
 };
 
-export function resultOfQuery({ query: name, limit, connect }: QueryExecution): Asked<QueryResponse> {
-  const query = limit || connect ? undefined : name.toLowerCase();
+function rowsOfResult({ service, instances, datacenter, failovers }: QueryResult): readonly ShownRow[] {
+  // The result does not name its peer, so it is compared only with other results of its query.
+  if (datacenter === '') return [{ place: '/' }];
+  return [
+    { service: inDefaultTenant(service), place: failovers > 0 ? placeOf(datacenter) : undefined },
+    ...instances.flatMap(rowsOf),
+  ];
+}
+
+export function resultOfQuery({ query: name, limit, connect, datacenter = '' }: QueryExecution): Asked<QueryResponse> {
+  const query = limit || connect ? undefined : `${datacenter && `${datacenter}/`}${name}`.toLowerCase();
   return {
     question: { shows: 'selection', query, revise: reviseQuery },
     shownIn: ({ revision, value, isFiltered }) =>
-      value?.datacenter && value.failovers === 0
-        ? {
-            revision,
-            rows: () => [{ service: inDefaultTenant(value.service) }, ...value.instances.flatMap(rowsOf)],
-            isWhole: !isFiltered,
-          }
-        : undefined,
+      value && { revision, rows: () => rowsOfResult(value), isWhole: !isFiltered },
   };
 }

@@ -29,15 +29,14 @@ const RECHECK_MS = 30_000;
 const INTERRUPTED = new Error('the watch begins again');
 
 interface Watched<Item, Key> extends ItemsDescription<Item, Key> {
-  readonly question: Pick<Question, 'topics' | 'abroad' | 'shows' | 'listing'>;
+  readonly question: Pick<Question, 'topics' | 'place' | 'subject' | 'shows' | 'listing'>;
   readonly itemsOf: (tables: ReadTables) => readonly Item[];
   readonly rowsOf: (item: Item) => readonly (ShownRow & { readonly modifyIndex: number })[];
 }
 
 /** How the result of a call is compared with other answers. */
 export interface Asked<T> {
-  readonly question?: Pick<Question, 'shows' | 'query' | 'revise'>;
-  /** Returns undefined for a result from another datacenter or a peer. */
+  readonly question?: Pick<Question, 'place' | 'shows' | 'query' | 'revise'>;
   readonly shownIn?: (result: T) => Pick<GivenResponse, 'revision' | 'rows' | 'isWhole'> | undefined;
 }
 
@@ -102,7 +101,7 @@ export class StoredSource {
     const unfollow = stored.follow(interrupt);
     try {
       // The gateway takes another datacenter for lost unless each watch of it gets an event.
-      const keeps = !question.abroad && Boolean(from.fromRevision) && from.history !== HISTORY;
+      const keeps = !question.place && Boolean(from.fromRevision) && from.history !== HISTORY;
       yield* this.attempt(attempt, keeps);
     } catch (error) {
       // After any other error, the caller would keep a stored answer that has expired.
@@ -162,12 +161,11 @@ export class StoredSource {
           items = new WatchedItems(watched, () => undefined);
         items?.apply(event);
         if (items && !event.missingPermission) stored.noteListing(question, event.revision, true);
-        const isStored = items !== undefined && Boolean(recording || !items.isEmpty || stored.peek(question));
-        if (isStored || question.abroad) stored.noteGiven(question, this.indexOf(event, attempt), isStored);
-        if (isStored) {
+        if (items && (recording || !items.isEmpty || stored.peek(question))) {
+          stored.noteGiven(question, this.indexOf(event, attempt), true);
           recording ??= stored.record(question, {
             encode: () => JSON.stringify(items!.current()),
-            rows: question.abroad ? undefined : () => items!.current().flatMap(watched.rowsOf),
+            rows: () => items!.current().flatMap(watched.rowsOf),
             revision: 0,
           });
           recording?.changed(event.revision);
@@ -184,11 +182,8 @@ export class StoredSource {
     if (event.kind !== 'snapshot') return event.upserts.length + event.removals.length > 0 ? event.revision : 0;
     const rows = event.items.flatMap(watched.rowsOf);
     const before = this.stored.peek(question);
-    // No listing tells what another datacenter has removed.
-    const mayHaveLostRows = before
-      ? snapshotOf(before, watched).items.flatMap(watched.rowsOf).length > rows.length
-      : question.abroad !== undefined;
-    return mayHaveLostRows ? event.revision : rows.reduce((last, { modifyIndex }) => Math.max(last, modifyIndex), 0);
+    const hasLostRows = before && snapshotOf(before, watched).items.flatMap(watched.rowsOf).length > rows.length;
+    return hasLostRows ? event.revision : rows.reduce((last, { modifyIndex }) => Math.max(last, modifyIndex), 0);
   }
 }
 

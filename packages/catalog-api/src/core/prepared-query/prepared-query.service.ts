@@ -109,16 +109,16 @@ export class PreparedQueryService {
   }
 
   /** Returns what a client agent needs to keep a stored result up to date. */
-  conditionsOf({ query: { Service: service }, instances }: ExecutedQuery): string {
+  conditionsOf({ query: { Service: service }, instances }: ExecutedQuery, { limit }: Execution): string {
     const { tables, isPartial } = this.view;
     const name = serviceOf(service);
     const demands = {
       onlyPassing: service.OnlyPassing,
       tags: service.Tags ?? [],
       ignoredChecks: service.IgnoreCheckIDs ?? [],
-      isProtected: name !== undefined && thresholdNamed(tables, name) > 0,
+      threshold: name === undefined ? 0 : thresholdNamed(tables, name),
       // A partial view need not have the threshold.
-      findsOthers: isPartial || hasFailover(service) || service.SamenessGroup !== '',
+      findsOthers: isPartial || limit > 0 || hasFailover(service) || service.SamenessGroup !== '',
     };
     return encodeConditions(demands, instances);
   }

@@ -298,7 +298,7 @@ export interface ExecuteQueryResponse {
    * from the agent. It is absent if the result also depends on something else.
    */
   readonly selectionIndex?: string;
-  /** It tells a client agent which changes of these instances its stored result outlasts. Other callers can ignore it. */
+  /** Only a client agent gets it. It tells which changes of these instances its stored result outlasts. */
   readonly conditions?: string;
 }
 

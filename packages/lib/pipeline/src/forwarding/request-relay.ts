@@ -70,7 +70,7 @@ export const passedBy = ({ headers }: Pick<IncomingMessage, 'headers'>, own: str
 /** A request can name another datacenter first, which then passes it on to the primary. */
 export const DATACENTERS_MAX = 2;
 
-/** A server sends an agent the conditions of a prepared query's result in this header. */
+/** With this header, an agent asks a server for the conditions of a prepared query's result, and gets them. */
 export const CONDITIONS = 'x-tribune-conditions';
 
 /** They belong to one connection, or are for this agent only. The token has its own header. */

@@ -1,7 +1,7 @@
 import { shownName, type Tenancy } from '@tribune/tenancy';
 import type { CatalogApi, InDatacenter, LocalCalls, WatchOptions } from '../api/catalog';
 import { apiUnary } from './api-unary';
-import type { CallSender } from './call-sender';
+import type { Callers, CallSender } from './call-sender';
 import * as wire from './catalog-wire';
 import { listToWire } from './list-wire';
 import type { CatalogProto, Implementation, Received } from './messages';
@@ -22,6 +22,7 @@ const watchOptions = ({
 export function catalogService(
   apiFor: (token: string, sender?: CallSender) => LocalCalls<CatalogApi>,
   tenancy: Tenancy = { hasTenants: false },
+  callers: Callers = 'applications',
 ): Implementation<CatalogProto['Catalog']> {
   const shown = (name: string): string => shownName(name, tenancy.hasTenants);
   return {
@@ -53,7 +54,8 @@ export function catalogService(
         hasNamesBelow = false,
         isFiltered,
       } = await apiFor(token, sender).executeQuery(wire.executionFromWire(request));
-      return { revision, hasNamesBelow, filteredByAcls: isFiltered, ...wire.queryResultToWire(value) };
+      const conditions = callers === 'agents' ? value?.conditions : undefined;
+      return { revision, hasNamesBelow, filteredByAcls: isFiltered, ...wire.queryResultToWire(value), conditions };
     }),
     virtualAddress: apiUnary(async ({ service, peer }, token, sender) => ({
       address: await apiFor(token, sender).virtualAddress(service, peer),

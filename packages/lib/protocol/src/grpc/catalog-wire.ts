@@ -266,7 +266,6 @@ export const queryResultToWire = (
   datacenter: result?.datacenter ?? '',
   failovers: result?.failovers ?? 0,
   selectionIndex: result?.selectionIndex,
-  conditions: result?.conditions,
 });
 
 export const queryResultFromWire = (wire: Received<CatalogProto['ExecuteQueryResponse']>): QueryResult | undefined =>

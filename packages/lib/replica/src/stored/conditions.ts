@@ -9,8 +9,8 @@ export interface Demands {
   /** A tag behind `!` must be missing. */
   readonly tags: readonly string[];
   readonly ignoredChecks: readonly string[];
-  /** The service has a `ProtectionThreshold`, so it can keep an instance whatever its checks say. */
-  readonly isProtected: boolean;
+  /** The service's `ProtectionThreshold`, or 0. */
+  readonly threshold: number;
   /** The query can find instances that these demands do not select, as by a failover. */
   readonly findsOthers: boolean;
 }
@@ -24,14 +24,14 @@ const LENGTH_MAX = 2_048;
  */
 export function encodeConditions(demands: Demands, instances: readonly CheckServiceNode[]): string {
   if (instances.length === 0) return '';
-  const { onlyPassing, tags, ignoredChecks, isProtected, findsOthers } = demands;
+  const { onlyPassing, tags, ignoredChecks, threshold, findsOthers } = demands;
   const shown = new Set(instances.flatMap(({ checks }) => checks.map(({ checkId }) => localName(checkId))));
   const ignored = ignoredChecks.filter((id) => shown.has(id));
   const forbidsTags = tags.some((tag) => tag.startsWith('!'));
-  const statuses = isProtected ? ['warning', 'critical'] : onlyPassing ? [] : ['warning'];
-  const isAll = !findsOthers && !isProtected && !forbidsTags && ignored.length === ignoredChecks.length;
+  const isAll = !findsOthers && threshold === 0 && !forbidsTags && ignored.length === ignoredChecks.length;
   const text = new URLSearchParams([
-    ...statuses.map((status) => ['status', status]),
+    ['status', onlyPassing ? 'passing' : 'warning'],
+    ['threshold', String(threshold)],
     ...ignored.map((id) => ['ignore', id]),
     ['tags', forbidsTags ? 'fewer' : 'any'],
     ...tags.flatMap((tag) => (tag.startsWith('!') ? [] : [['keep', tag.toLowerCase()]])),
@@ -53,10 +53,26 @@ export class Conditions {
     return this.parameters.has('all');
   }
 
-  allow(row: ShownRow, { status, tags }: RowChange): boolean {
-    if (tags) return this.allowTags(lowerCased(row.tags ?? []), lowerCased(tags));
-    if (!status || status === 'passing') return true;
-    return this.parameters.has('status', status) || this.parameters.has('ignore', localName(row.checkId!));
+  /** @param newStatusOf returns the worst status of the checks that a node or instance has gained */
+  select<Item extends readonly ShownRow[]>(
+    items: readonly Item[],
+    changeOf: (row: ShownRow) => RowChange,
+    newStatusOf: (row: ShownRow) => string | undefined,
+  ): readonly Item[] {
+    const isWell = (row: ShownRow): boolean =>
+      this.allowStatus(newStatusOf(row)) &&
+      (this.allowStatus(changeOf(row).status) || this.parameters.has('ignore', localName(row.checkId!)));
+    const hasTags = (row: ShownRow): boolean => {
+      const { tags } = changeOf(row);
+      return !tags || this.allowTags(lowerCased(row.tags ?? []), lowerCased(tags));
+    };
+    const tagged = items.filter((rows) => rows.every(hasTags));
+    const well = tagged.filter((rows) => rows.every(isWell));
+    return well.length < Number(this.parameters.get('threshold')) * tagged.length ? tagged : well;
+  }
+
+  private allowStatus(status: string | undefined): boolean {
+    return !status || status === 'passing' || this.parameters.has('status', status);
   }
 
   private allowTags(before: ReadonlySet<string>, after: ReadonlySet<string>): boolean {

@@ -2,10 +2,12 @@ import { decodeTerms } from '@tribune/acl';
 import { BoundedMap, type Clock } from '@tribune/platform';
 import { topicKey } from '@tribune/state-store';
 import { listingKey, type Question } from './question';
+import { inPlace } from './shown';
 import { tokenKey, type StoredEntries } from './stored-entries';
 
 interface Listing extends NonNullable<Question['listing']> {
   readonly index: number;
+  readonly place: string | undefined;
   /** The listing is complete only if this token may read all nodes. */
   readonly secret: string | undefined;
 }
@@ -22,10 +24,11 @@ export class Listings {
   ) {}
 
   add(listing: Listing): void {
-    const { topic, namespace } = listing;
-    this.pending.set(listingKey(topicKey(topic), namespace), listing);
+    const { topic, namespace, place } = listing;
+    const subject = inPlace(topicKey(topic), place);
+    this.pending.set(listingKey(subject, namespace), listing);
     // The response for any namespace has the node itself.
-    if (topic.kind === 'node') this.pending.set(listingKey(topicKey(topic)), listing);
+    if (topic.kind === 'node') this.pending.set(listingKey(subject), listing);
   }
 
   clear(): void {
@@ -35,8 +38,8 @@ export class Listings {
   copy(): void {
     const { entries } = this;
     const news = [...this.pending].filter(
-      ([key, { topic, index, secret }]) =>
-        index > entries.indexAt(key) && entries.shows(topic) && this.readsAllNodes(secret),
+      ([key, { topic, place, index, secret }]) =>
+        index > entries.indexAt(key) && entries.shows(topic, place) && this.readsAllNodes(secret),
     );
     for (const [key, { index }] of news) entries.put(key, String(index), this.clock.wallMs());
     this.clear();

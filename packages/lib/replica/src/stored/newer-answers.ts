@@ -1,9 +1,9 @@
 import { BoundedMap, declareSize } from '@tribune/platform';
 import type { Topic } from '@tribune/protocol';
 import { nodeServices, serviceIndex, topicKey, type ReadTables } from '@tribune/state-store';
-import { tenantOf } from '@tribune/tenancy';
 import { contradictions, type Compared, type Contradictions } from './contradictions';
-import { listingKey, type Question } from './question';
+import { knowledgeAbout } from './other-places';
+import { listingKeys, type Question } from './question';
 import { changesBy } from './row-changes';
 import { includes, shownBy, type Member, type Shown } from './shown';
 import type { StoredEntries, StoredEntry } from './stored-entries';
@@ -43,16 +43,25 @@ export class NewerAnswers {
         checkId ? shows === undefined : !service || shows !== 'nodes',
       );
       const revision = Math.min(...topics.map((topic) => this.revisionOf(topic)));
-      return areNone(this.outdatedIn({ shown: shownBy(rows, shows), revision }, question, true));
+      return areNone(this.outdatedIn({ shown: shownBy(rows, question), revision }, question, true));
     };
     return tables && this.remembered(`${shows} ${keyOf(topics)}`, 0, isCurrent) ? tables : undefined;
   }
 
   /** Returns the text of a response, or undefined if the agent may have given a newer answer. */
-  textOf(key: string, { text, revision = 0, shown = NOTHING }: StoredEntry, question: Question): string | undefined {
+  textOf(key: string, entry: StoredEntry, question: Question): string | undefined {
+    const { text, revision = 0, confirmedMs, shown = { ...NOTHING, place: question.place } } = entry;
     return this.remembered(key, text.length, () => {
       if (question.topics.length > 0 && this.hasNewerRows(question, shown, revision)) return undefined;
-      const outdated = this.outdatedIn({ shown, revision }, question, false);
+      const later = shown.place || question.query ? this.entries.confirmedAfter(confirmedMs, this.prefix) : [];
+      const execution = question.query && later.find((one) => one.shown!.query === question.query);
+      if (execution && execution.shown!.place !== shown.place) return undefined;
+      const timeAt = (mark: string): number => this.entries.indexAt(this.prefix + mark);
+      // The result of a failover has no index of the place that it comes from.
+      const older = { shown, revision: shown.place === question.place ? revision : 0 };
+      const outdated = shown.place
+        ? contradictions(older, { ...knowledgeAbout(shown, later, timeAt), since: confirmedMs }, question)
+        : this.outdatedIn(older, question, false);
       return areNone(outdated) ? text : question.revise?.(text, changesBy(outdated));
     });
   }
@@ -106,23 +115,20 @@ export class NewerAnswers {
   private outdatedIn(older: Compared, question: Question, isRows: boolean): Contradictions {
     const answers = this.newerThan(older.revision).map(([key, { shown = NOTHING, revision = 0 }]) => ({
       shown,
-      revision,
+      position: revision,
       isMerged: isRows && topicOfKey(key) !== undefined,
     }));
     const listedAt = (member: Member): number => this.listedAt(member, isRows);
-    return contradictions(older, { answers, listedAt }, question);
+    return contradictions(older, { since: older.revision, answers, listedAt }, question);
   }
 
   /** Newer rows have already removed what they lack from older rows. */
-  private listedAt([node, , service]: Member, isRows: boolean): number {
-    const get = (key: string): StoredEntry | undefined => this.entries.get(this.prefix + key);
-    const [ofNode, ofService] = [`node/${node}`, `service/${service}`];
-    const tenant = tenantOf((topicOfKey(ofService) as Topic & { kind: 'service' }).service);
-    const marks = service ? [listingKey(ofNode, tenant.namespace), listingKey(ofService)] : [listingKey(ofNode)];
-    const rows = isRows ? [] : ['catalog', ofNode, ofService].map(get);
+  private listedAt(member: Member, isRows: boolean): number {
+    const keys = isRows ? [] : ['catalog', `node/${member[0]}`, `service/${member[2]}`];
+    const rows = keys.map((key) => this.entries.get(this.prefix + key));
     return Math.max(
       ...rows.map((entry) => (entry?.shown?.members ? entry.revision! : 0)),
-      ...marks.map((key) => this.entries.indexAt(this.prefix + key)),
+      ...listingKeys(member).map((key) => this.entries.indexAt(this.prefix + key)),
     );
   }
 

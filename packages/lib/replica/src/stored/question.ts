@@ -1,6 +1,9 @@
 import type { Topic } from '@tribune/protocol';
 import { topicKey } from '@tribune/state-store';
+import { tenantOf } from '@tribune/tenancy';
 import type { ChangesOf } from './row-changes';
+import { inPlace, type Member } from './shown';
+import { topicOfKey } from './stored-rows';
 
 /** What a token asks a client agent. */
 export interface Question {
@@ -11,8 +14,10 @@ export interface Question {
   readonly isDiscovery: boolean;
   /** The discovery topics of this datacenter that the answer is made of, as far as they are known. */
   readonly topics: readonly Topic[];
-  /** It asks another datacenter for the service or node that has this {@link markAbroad mark}. */
-  readonly abroad?: string | undefined;
+  /** It asks about another datacenter or a peer, which {@link placeOf} names. */
+  readonly place?: string | undefined;
+  /** The service or node that it asks about there. */
+  readonly subject?: Topic | undefined;
   /** The caller accepts an old answer up to this age. Without it, the answer is only stored. */
   readonly ageMsMax: number | undefined;
   /** An old answer also replaces any error of a server. */
@@ -25,7 +30,7 @@ export interface Question {
   readonly shows?: 'nodes' | 'addresses' | 'selection' | undefined;
   /** It asks for all instances of a service, or for those of one namespace on a node. */
   readonly listing?: { readonly topic: Topic; readonly namespace?: string } | undefined;
-  /** It executes this prepared query of this datacenter, without a limit. */
+  /** It executes this prepared query, without a limit. */
   readonly query?: string | undefined;
   /** Brings a response up to date that is of use without some of its instances or nodes. */
   readonly revise?: ((text: string, changesOf: ChangesOf) => string | undefined) | undefined;
@@ -39,9 +44,20 @@ export interface Question {
 export const markKey = (topic: Topic, list = ''): string =>
   `given/${topicKey(topic)}${topic.kind === 'catalog' ? list : ''}`;
 
-/** Returns the same key for a topic of another datacenter, whose indexes are its own. */
-export const markAbroad = (datacenter: string, topic: Topic): string =>
-  `given/abroad/${datacenter.toLowerCase()}/${topicKey(topic)}`;
+/** Returns undefined for this datacenter. */
+export const placeOf = (datacenter = '', peer = ''): string | undefined =>
+  (peer ? `${datacenter}/${peer}` : datacenter).toLowerCase() || undefined;
+
+/** In the place of a namespace, it stands for the passing instances of a service. */
+export const PASSING = '?passing';
 
 /** Returns the key of the highest index of a response that had everything of a topic in a namespace, or in all. */
 export const listingKey = (topic: string, namespace = ''): string => `given/listing/${namespace}/${topic}`;
+
+/** Returns the keys of the listings that would have this member. For another place, they record times. */
+export function listingKeys([node, , service]: Member, place?: string): readonly string[] {
+  const [ofNode, ofService] = [`node/${node}`, `service/${service}`];
+  const { namespace } = tenantOf((topicOfKey(ofService) as Topic & { kind: 'service' }).service);
+  const key = (topic: string, part?: string): string => listingKey(inPlace(topic, place), part);
+  return service ? [key(ofNode, namespace), key(ofService)] : [key(ofNode)];
+}

@@ -64,7 +64,7 @@ export class Recall {
     const [found] = [this.rows(question, reader), this.response(question, reader)]
       .filter((one) => one !== undefined)
       .sort((a, b) => b.revision - a.revision || b.confirmedMs - a.confirmedMs);
-    const marks = question.abroad ? [question.abroad] : question.topics.map((topic) => markKey(topic, question.list));
+    const marks = question.topics.map((topic) => markKey(topic, question.list));
     if (!found || marks.some((key) => this.parts.entries.indexAt(this.prefix + key) > found.revision)) return undefined;
     const value = found.read();
     if (value === undefined) return undefined;

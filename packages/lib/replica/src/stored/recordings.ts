@@ -12,7 +12,7 @@ export interface RecordedResponse {
   readonly revision: number;
   /** The memory that only `encode` keeps alive. */
   readonly bytes?: number | undefined;
-  /** Lists the nodes, instances and checks of this datacenter that it shows. It is called with `encode`. */
+  /** Lists the nodes, instances and checks that it shows. It is called with `encode`. */
   readonly rows?: (() => Iterable<ShownRow>) | undefined;
   /** It is the whole result of this prepared query. */
   readonly query?: string | undefined;
@@ -29,7 +29,7 @@ export interface Recording {
 interface Pending {
   readonly secret: string;
   readonly request: string;
-  readonly abroad: Question['abroad'];
+  readonly place: Question['place'];
   readonly shows: Question['shows'];
   readonly response: RecordedResponse;
   readonly isVolatile: boolean;
@@ -69,32 +69,27 @@ export class Recordings {
     private readonly parts: RecordingsParts,
   ) {}
 
-  add({ secret, request, abroad, shows }: Question, response: RecordedResponse): Recording {
+  add({ secret, request, place, shows }: Question, response: RecordedResponse): Recording {
     const { permits, clock, follow } = this.parts;
     const terms = permits.hasAcls ? permits.termsOf(secret) : '';
     const isVolatile = response.isVolatile === true && this.pending.get(idOf(secret, request))?.isVolatile !== false;
     const one: Pending = {
       secret,
       request,
-      abroad,
+      place,
       shows,
       response,
       isVolatile,
       terms,
       confirmedMs: clock.wallMs(),
-      revision: this.revisionOf(abroad, response.revision),
+      revision: response.revision,
       hasChanged: true,
       hasEnded: false,
     };
     follow(secret);
     this.pending.set(idOf(secret, request), one, RECORDING_BYTES + (response.bytes ?? 0));
     return {
-      changed: (revision) =>
-        void Object.assign(one, {
-          revision: this.revisionOf(abroad, revision),
-          hasChanged: true,
-          confirmedMs: clock.wallMs(),
-        }),
+      changed: (revision) => void Object.assign(one, { revision, hasChanged: true, confirmedMs: clock.wallMs() }),
       end: () => void (one.hasEnded = true),
     };
   }
@@ -124,15 +119,10 @@ export class Recordings {
       if (!one.hasEnded) {
         this.parts.follow(one.secret);
         one.confirmedMs = Math.max(one.confirmedMs, heardMs);
-        one.revision = Math.max(one.revision, this.revisionOf(one.abroad, revision));
+        if (!one.place) one.revision = Math.max(one.revision, revision);
       } else this.pending.delete(id);
       yield this.copy(one);
     }
-  }
-
-  /** What another datacenter sends now is as new as all that it has sent about the subject. */
-  private revisionOf(abroad: Question['abroad'], own: number): number {
-    return abroad ? this.entries.indexAt(abroad) : own;
   }
 
   private keyOf(secret: string, request: string): string {
@@ -147,7 +137,7 @@ export class Recordings {
     const key = (one.key ??= responseKey(secret, one.terms, request));
     const text = hasChanged ? response.encode() : this.entries.get(key)?.text;
     one.hasChanged = false;
-    const show = rows && ((): Shown => ({ ...shownBy(rows(), one.shows), query }));
+    const show = rows && ((): Shown => ({ ...shownBy(rows(), one), query }));
     if (one.isVolatile && text !== undefined) this.entries.putVolatile(key, text, confirmedMs, revision, show);
     else this.entries.put(key, text, confirmedMs, revision, show);
   }

@@ -1,5 +1,5 @@
-import type { Contradictions } from './contradictions';
 import { Conditions } from './conditions';
+import type { Contradictions } from './contradictions';
 import { keyOfRow, keyOfValue, type ShownRow } from './shown';
 
 /** The fields of a row that have changed. A check that is gone has an empty status. */
@@ -18,15 +18,13 @@ export type ChangesOf = (
 export const changesBy =
   ({ values, members }: Contradictions): ChangesOf =>
   (items, encoded) => {
+    const changed = (row: ShownRow): RowChange => changeOf(row, values.get(keyOfValue(row)));
+    const present = items.filter((rows) => !rows.some((row) => members.has(keyOfRow(row))));
     const conditions = encoded === undefined ? undefined : new Conditions(encoded);
-    const left = items.map((rows) => {
-      const changes = rows.map((row) => changeOf(row, values.get(keyOfValue(row))));
-      const stays = (row: ShownRow, at: number): boolean =>
-        !members.has(keyOfRow(row)) && conditions?.allow(row, changes[at]!) !== false;
-      return rows.every(stays) ? changes : undefined;
-    });
-    if (!conditions || left.some(Boolean)) return left;
-    return conditions.areAll && members.isSubsetOf(new Set(items.flat().map(keyOfRow))) ? left : undefined;
+    const left = new Set(conditions?.select(present, changed, (row) => values.get(keyOfRow(row))) ?? present);
+    const hasOthers = (): boolean => !members.isSubsetOf(new Set(items.flat().map(keyOfRow)));
+    if (conditions && left.size === 0 && (!conditions.areAll || hasOthers())) return undefined;
+    return items.map((rows) => (left.has(rows) ? rows.map(changed) : undefined));
   };
 
 function changeOf({ service, checkId }: ShownRow, value: string | undefined): RowChange {

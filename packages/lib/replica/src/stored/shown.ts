@@ -1,6 +1,5 @@
 import type { Topic } from '@tribune/protocol';
 import type { StoredName } from '@tribune/tenancy';
-import type { Question } from './question';
 
 /** The fields of a node, an instance or a check by which answers about different subjects are compared. */
 export interface ShownRow {
@@ -16,6 +15,9 @@ export interface ShownRow {
   readonly serviceName?: string | undefined;
   readonly status?: string | undefined;
   readonly createIndex?: number | undefined;
+  readonly modifyIndex?: number | undefined;
+  /** The result of a prepared query has one row with only its service, and with the place that it has failed over to. */
+  readonly place?: string | undefined;
 }
 
 /** A node, whose id and service are empty, or an instance. The indexes are those of its creation and of its newest critical check. */
@@ -32,6 +34,10 @@ export interface Shown {
   /** The services that it has instances of. */
   readonly services: readonly StoredName[];
   readonly members?: readonly Member[];
+  /** The highest index of its rows. */
+  readonly changedAt?: number;
+  /** It is about this other datacenter or peer. */
+  readonly place?: string | undefined;
   /** It is the whole result of this prepared query. */
   readonly query?: string | undefined;
 }
@@ -48,9 +54,16 @@ export const keyOfRow = (row: ShownRow): string => keyOfMember(memberOf(row));
 export const keyOfValue = ({ node, id, service, checkId, serviceName = '' }: ShownRow): string =>
   JSON.stringify(service ? [node, service, id] : checkId ? [node, serviceName, '', checkId] : [node]);
 
-export function shownBy(rows: Iterable<ShownRow>, shows?: Question['shows']): Shown {
+export function shownBy(
+  rows: Iterable<ShownRow>,
+  { shows, place }: { readonly shows?: string; readonly place?: string } = {},
+): Shown {
   const [nodes, services, members] = [new Map<string, Value>(), new Set<StoredName>(), new Map<string, Member>()];
+  let changedAt = 0;
   for (const row of rows) {
+    changedAt = Math.max(changedAt, row.modifyIndex ?? 0);
+    // A peer's name begins with that of the datacenter that has the peering.
+    if (row.place) place = row.place.startsWith('/') ? (place ?? '') + row.place : row.place;
     const { node, address, service, checkId, status } = row;
     if (service) services.add(service);
     if (!node) continue;
@@ -61,7 +74,14 @@ export function shownBy(rows: Iterable<ShownRow>, shows?: Question['shows']): Sh
     if (value !== undefined) nodes.set(name, checkId ? [name, value, key] : [name, value]);
   }
   const hasChecks = shows === undefined || shows === 'selection';
-  return { nodes: [...nodes.values()], services: [...services], members: [...members.values()], hasChecks };
+  return {
+    nodes: [...nodes.values()],
+    services: [...services],
+    members: [...members.values()],
+    hasChecks,
+    changedAt,
+    place,
+  };
 }
 
 function memberOf(row: ShownRow, known?: Member): Member {
@@ -82,10 +102,13 @@ export function includes({ members = [], services }: Shown, topic: Topic): boole
 }
 
 /** Lists the keys of the topics of its services and nodes. */
-export const subjectsOf = ({ services, members = [] }: Shown): readonly string[] => [
-  ...services.map((service) => `service/${service.toLowerCase()}`),
-  ...members.flatMap(([node, id]) => (id === '' ? `node/${node}` : [])),
-];
+export const subjectsOf = ({ services, members = [], place }: Shown): readonly string[] =>
+  [
+    ...services.map((service) => `service/${service.toLowerCase()}`),
+    ...members.flatMap(([node, id]) => (id === '' ? `node/${node}` : [])),
+  ].map((key) => inPlace(key, place));
+
+export const inPlace = (key: string, place: string | undefined): string => (place ? `at/${place}/${key}` : key);
 
 /** Returns about as many bytes as it takes in the file. */
 export const sizeOfShown = ({ nodes, services, members = [] }: Shown): number =>

@@ -159,33 +159,37 @@ export class StoredAnswers implements Store {
     if (isEmpty && this.former?.peek(question)) return;
     if (!isEmpty) this.former?.end(question);
     // An empty list is the response to every name that a client invents, so in the file it only replaces another response.
-    const isVolatile = isEmpty || !(this.rule.isDurable(question) || (this.hasDiscovery && question.topics.length > 0));
+    const isCompared = this.hasDiscovery && (question.topics.length > 0 || question.subject !== undefined);
+    const isVolatile = isEmpty || !(this.rule.isDurable(question) || isCompared);
     this.noteGiven(question, index, !isVolatile);
     if (!encode || (isVolatile && !question.isCached && !this.hasResponse(question))) return;
-    this.record(question, { encode, revision: Math.max(index, revision), bytes, rows, query, isVolatile })?.end();
+    const included = question.place && index > 0 ? index : Math.max(index, revision);
+    this.record(question, { encode, revision: included, bytes, rows, query, isVolatile })?.end();
     // Without a feed, nothing else copies it.
     if (this.outage.isSuspected) this.recorder.settle(question);
   }
 
   /** The agent passes on a server's answer with this index, and will give no older one afterwards. */
-  noteGiven({ topics, list, abroad }: Question, index: number, isStored: boolean): void {
+  noteGiven({ topics, list }: Question, index: number, isStored: boolean): void {
     const { entries, parts } = this;
-    const raise = (key: string, given: number, isNeeded: boolean): void => {
-      if (isNeeded || entries.get(key))
-        entries.put(key, String(Math.max(given, entries.indexAt(key))), parts.clock.wallMs());
-    };
-    if (abroad) raise(abroad, index, isStored);
     for (const topic of topics) {
+      const key = markKey(topic, list);
+      if (!entries.get(key) && !isStored && !this.hasRows(topic)) continue;
       // Rows that follow the replica get the same change.
       const given = this.recorder.follows(topic) ? Math.min(index, this.revision) : index;
-      raise(markKey(topic, list), given, isStored || this.hasRows(topic));
+      entries.put(key, String(Math.max(given, entries.indexAt(key))), parts.clock.wallMs());
     }
   }
 
   /** The agent passes on a response, and what that lacks is gone. `mayHide`: only the token's rules tell whether it has all nodes. */
-  noteListing({ listing, secret }: Question, index: number, mayHide = false): void {
+  noteListing({ listing, secret, place }: Question, index: number, mayHide = false): void {
     if (listing && this.hasDiscovery)
-      this.recorder.listings.add({ ...listing, index, secret: mayHide && this.hasAcls ? secret : undefined });
+      this.recorder.listings.add({
+        ...listing,
+        place,
+        index: place ? this.parts.clock.wallMs() : index,
+        secret: mayHide && this.hasAcls ? secret : undefined,
+      });
   }
 
   /** Takes the history of a feed, before its rows become visible. */

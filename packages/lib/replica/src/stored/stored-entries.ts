@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { BoundedMap, messageOf, type Clock, type Logger } from '@tribune/platform';
 import type { Topic } from '@tribune/protocol';
 import { topicKey } from '@tribune/state-store';
-import { sizeOfShown, subjectsOf, type Shown } from './shown';
+import { inPlace, sizeOfShown, subjectsOf, type Shown } from './shown';
 
 /** The file that outlasts the process. */
 export interface EntryFile {
@@ -21,7 +21,7 @@ export interface StoredEntry {
   readonly confirmedMs: number;
   /** The text includes all changes up to this revision. Version 0.3.0 has stored none. */
   readonly revision?: number | undefined;
-  /** An answer about this datacenter has it, unless version 0.6.0 has stored it. */
+  /** An answer about the catalog has it, unless version 0.6.0 has stored it. */
   readonly shown?: Shown | undefined;
 }
 
@@ -56,6 +56,8 @@ export const tokenKey = (secret: string): string => `${TOKEN_PREFIX}${digest(sec
 /** A response belongs to its token for as long as that has the same permissions. */
 export const responseKey = (secret: string, terms: string, request: string): string =>
   `response/${digest(JSON.stringify([secret, terms, request]))}`;
+
+const isOfCluster = (key: string, prefix: string): boolean => key.startsWith(FORMER) === (prefix === FORMER);
 
 const weightOf = (key: string, { text, shown }: StoredEntry): number =>
   key.length + text.length + (shown ? sizeOfShown(shown) : 0);
@@ -94,21 +96,27 @@ export class StoredEntries {
 
   /** Lists the answers of one cluster that have a higher revision, by their keys without its prefix. */
   after(revision: number, prefix: string): (readonly [string, StoredEntry])[] {
-    const isOfCluster = (key: string): boolean => key.startsWith(FORMER) === (prefix === FORMER);
     return [...this.entries]
-      .filter(([key, entry]) => (entry.revision ?? 0) > revision && isOfCluster(key))
+      .filter(([key, entry]) => (entry.revision ?? 0) > revision && !entry.shown?.place && isOfCluster(key, prefix))
       .map(([key, entry]) => [key.slice(prefix.length), entry]);
   }
 
+  /** Lists the answers of one cluster about any place that were confirmed later, the newest first. */
+  confirmedAfter(wallMs: number, prefix: string): readonly StoredEntry[] {
+    return [...this.entries]
+      .flatMap(([key, entry]) => (entry.shown && entry.confirmedMs > wallMs && isOfCluster(key, prefix) ? entry : []))
+      .sort((a, b) => b.confirmedMs - a.confirmedMs);
+  }
+
   /** Returns whether any answer of the present cluster shows this service or node. */
-  shows(topic: Topic): boolean {
+  shows(topic: Topic, place?: string): boolean {
     if (this.subjects?.version !== this.version) {
       const keys = [...this.entries].flatMap(([key, { shown }]) =>
         shown && !key.startsWith(FORMER) ? subjectsOf(shown) : [],
       );
       this.subjects = { version: this.version, keys: new Set(keys) };
     }
-    return this.subjects.keys.has(topicKey(topic));
+    return this.subjects.keys.has(inPlace(topicKey(topic), place));
   }
 
   /** Without a text, or with one that is too long, the key is removed. `show` is called only for a new text. */
@@ -119,7 +127,8 @@ export class StoredEntries {
     const shown = (before?.text === text ? before.shown : undefined) ?? show?.();
     const entry = { text, sinceMs: before?.sinceMs ?? confirmedMs, confirmedMs, revision, shown };
     this.entries.set(key, entry, weightOf(key, entry));
-    if (before?.text !== text || before.revision !== revision) this.version++;
+    if (before?.text !== text || before.revision !== revision || (shown?.place && before.confirmedMs !== confirmedMs))
+      this.version++;
     if (before?.text !== text) this.unwritten = 'texts';
     else if (this.unwritten === 'nothing' && before.confirmedMs !== confirmedMs) this.unwritten = 'times';
   }

@@ -93,8 +93,8 @@ export class PreparedQueryController {
     const { index, query, instances, datacenter, peer, failovers } = executed;
     const nodes = instances.map((row) => healthJson(row, call.hasTenants));
     const translates = this.options.translatesWanAddresses && datacenter !== this.options.datacenter;
-    call.agentHeaders = [CONDITIONS, this.queries.conditionsOf(executed)];
-    const isOfAgent = call.agentNode !== this.options.nodeName;
+    call.agentHeaders = [CONDITIONS, this.queries.conditionsOf(executed, execution)];
+    const isOfAgent = call.agentNode !== this.options.nodeName && call.header(CONDITIONS) !== undefined;
     return {
       index,
       headers: [...(protectionHeaders(instances) ?? []), ...(isOfAgent ? call.agentHeaders : [])],

@@ -75,6 +75,10 @@ export function readServices(worlds: Worlds, direction: Direction): void {
       await world.pause(0, 16_000);
       const sentMs = world.nowMs;
       const answer = await query.ask(cluster.clients, agent, TOKENS.application);
+      // A server of 0.6.0 reports no instances when a datacenter does not respond.
+      const mayBeOld =
+        cluster.rollout.beginsOn('0.6.0') && !cluster.agents.every((one) => cluster.rollout.isCurrent(one));
+      if (isFailover && mayBeOld && answer.length === 0) return;
       world.report(checker.check(reader, world.since(sentMs), answer));
     });
   }

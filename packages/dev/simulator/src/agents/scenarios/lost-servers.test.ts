@@ -312,10 +312,9 @@ test.each([
 
     const after = await answers();
     const ofNode = change === 'address' || change === 'lost node';
-    if (change === 'nothing') return expect(after).toEqual(before);
+    if (change === 'nothing' || change === 'removed check') return expect(after).toEqual(before);
     if (['metadata', 'passing check', 'output', 'warning', 'node like a check', 'service in capitals'].includes(change))
       return expect(after).toMatchObject({ query: both, executed: both, node: OLD, reverse: 1 });
-    if (change === 'removed check') return expect(after).toEqual({ ...before, service: 'SERVFAIL', response: 500 });
     const kept = { address: `${NEW},${SPARE}`, port: both }[change] ?? SPARE;
     expect(after).toMatchObject({ query: kept, executed: change === 'port' ? `${OLD}:9,${SPARE}` : kept });
     // A query may have left the instance out for other reasons.
@@ -342,13 +341,17 @@ const SELECTIONS = [
   [{ Tags: ['!canary'] }, [register({ Service: { ...PRIMARY, Tags: ['canary'] } })], FAILS],
   [{ Failover: { NearestN: 1 } }, [CHANGES.status], FAILS],
   [{ threshold: 0.5 }, [CHANGES.status], OLD],
+  [{ threshold: 0.3, hasSpare: true }, [CHANGES.status], SPARE],
+  [{ OnlyPassing: true }, [register(check('other', 'warning'))], 'none'],
+  [{ Tags: ['canary'] }, [], 'none'],
+  [{ IgnoreCheckIDs: ['up'], status: 'critical' }, [CHANGES['removed check']], OLD],
   [{}, REPLACED, FAILS],
   [{ Tags: ['later'] }, [register({ Service: { ...PRIMARY, Tags: ['later'] } })], FAILS],
 ];
 
 test.each([...SELECTIONS.map((row) => [...row, false]), [{ IgnoreCheckIDs: ['up'] }, [CHANGES.status], OLD, true]])(
   'a stored query applies its own conditions: %j, case %#',
-  ({ threshold, ...conditions }, changes, expected, isBare) =>
+  ({ threshold, hasSpare, status = 'passing', ...conditions }, changes, expected, isBare) =>
     withCluster({ seed: 1, servers: 1, clientAgents: 1, ...(isBare && { hasAcls: false }) }, async (cluster) => {
       const { clients, timeline } = cluster;
       const db = await databaseIn(cluster, isBare);
@@ -358,7 +361,8 @@ test.each([...SELECTIONS.map((row) => [...row, false]), [{ IgnoreCheckIDs: ['up'
           line,
           isBare ? JSON.parse(JSON.stringify(body, (key, value) => (key === 'Namespace' ? undefined : value))) : body,
         );
-      await write(...register({ Service: PRIMARY, ...check('up', 'passing') }));
+      await write(...register({ Service: PRIMARY, ...check('up', status) }));
+      if (hasSpare) await write(...REPLACED[1]);
       await write('POST /query', { Name: 'q', Service: { Service: 'db', Namespace: NAMESPACE, ...conditions } });
       if (threshold)
         await write('PUT /config', {
@@ -371,7 +375,12 @@ test.each([...SELECTIONS.map((row) => [...row, false]), [{ IgnoreCheckIDs: ['up'
       const answers = async () => {
         const { status, headers, text } = await clients.http(db.agent, { path: '/query/q/execute?cached', token });
         expect(headers).not.toHaveProperty('x-tribune-conditions');
-        const executed = status === 200 ? (JSON.parse(text).Nodes[0]?.Node.Address ?? 'none') : FAILS;
+        const executed =
+          status === 200
+            ? JSON.parse(text)
+                .Nodes.map(({ Node }) => Node.Address)
+                .join() || 'none'
+            : FAILS;
         return [executed, (await db.dns('q.query')).replace(/NXDOMAIN|NOERROR/, 'none')];
       };
       await timeline.sleep(500);
@@ -388,33 +397,50 @@ test.each([...SELECTIONS.map((row) => [...row, false]), [{ IgnoreCheckIDs: ['up'
     }),
 );
 
-test.each([
-  [{ Address: NEW }, 'dns'],
-  [{ Address: NEW }, '/catalog/service/db?dc=dc2'],
-  [{ Check: { Name: 'down', Status: 'critical' } }, '/health/service/db?dc=dc2&passing'],
-  [undefined, 'dns'],
-])('answers about another datacenter do not go back: %j, seen by %s', (change, witness) =>
+const DOWN = { Check: { CheckID: 'up', Name: 'up', Status: 'critical', ServiceID: 'db' } };
+const ABROAD = [
+  // The change, who sees it, and then the answers of HTTP, of the service's name, and of a query that fails over.
+  [{}, ['/health/checks/db', '/health/connect/db', '/health/node/far', '/catalog/service/db'], [OLD, OLD, OLD]],
+  [{}, ['db.service.dc2'], [OLD, OLD, OLD]],
+  [{ Address: NEW }, ['db.service.dc2'], [500, NEW, NEW]],
+  [{ Address: NEW }, ['db.query'], [500, FAILS, NEW]],
+  [DOWN, ['/health/service/db?passing'], [500, FAILS, FAILS]],
+  [undefined, ['db.service.dc2'], [500, 'NXDOMAIN', FAILS]],
+];
+
+test.each(ABROAD)('answers about another datacenter after the change %j, seen by %j', (change, witnesses, expected) =>
   withFederation(
     { seed: 1, servers: 1, clientAgents: 1, hasPeer: false, hasTenants: false },
     async ({ primary, secondary, timeline }) => {
       const [agent, far] = [primary.clientAgents[0], { Node: 'far', Address: OLD, Service: { Service: 'db' } }];
       const write = (line, body) => secondary.json(secondary.servers[0], line, { ...far, ...body });
-      const http = async (path) => (await primary.clients.http(agent, { path, token: TOKENS.application })).status;
-      const dns = async () => (await primary.clients.resolve(agent, 'db.service.dc2.consul')).code;
-      const read = () => http('/health/service/db?dc=dc2&stale');
-      await write('PUT /catalog/register');
-      expect(await read()).toBe(200);
-      if (witness !== 'dns') expect(await dns()).toBe('NOERROR');
+      const ask = async (name) => {
+        if (!name.startsWith('/'))
+          return primary.clients.resolve(agent, `${name}.consul`).then((one) => one.addresses.join() || one.code);
+        const path = `${name}${name.includes('?') ? '&' : '?'}dc=dc2`;
+        const { status, text } = await primary.clients.http(agent, { path, token: TOKENS.application });
+        return status === 200 ? /10\.1\.0\.\d+/.exec(text)?.[0] : status;
+      };
+      const answers = () => Promise.all(['/health/service/db?stale', 'db.service.dc2', 'db.query'].map(ask));
+      await write('PUT /catalog/register', { Check: { ...DOWN.Check, Status: 'passing' } });
+      await primary.json(primary.servers[0], 'POST /query', {
+        Name: 'db',
+        Service: { Service: 'db', Failover: { Datacenters: ['dc2'] } },
+      });
+      expect(await answers()).toEqual([OLD, OLD, OLD]);
       await timeline.sleep(6_000);
       await agent.stop('SIGQUIT');
       agent.start();
       await timeline.sleep(2_500);
+      await write('PUT /catalog/register', { Node: 'other', Service: undefined });
       await write(change ? 'PUT /catalog/register' : 'PUT /catalog/deregister', change ?? { Service: undefined });
-      const seen = await (witness === 'dns' ? dns() : http(witness));
+      for (const witness of witnesses) await ask(witness);
       await timeline.sleep(100);
       primary.servers[0].process.kill();
       await timeline.sleep(3_000);
-      expect([await read(), await dns()]).toEqual([500, seen === 'NOERROR' ? seen : FAILS]);
+      expect(await answers()).toEqual(
+        expected.map((one) => (one === 'NXDOMAIN' ? expect.stringMatching(/NXDOMAIN|SERVFAIL/) : one)),
+      );
     },
   ),
 );
