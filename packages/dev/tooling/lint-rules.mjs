@@ -28,6 +28,7 @@ const withoutImportsOf = (forbidden, message) => ({
       ImportDeclaration: (node) => check(node, node.source),
       ExportNamedDeclaration: (node) => check(node, node.source),
       ImportExpression: (node) => check(node, node.source),
+      TSImportType: (node) => check(node, node.source),
       CallExpression: (node) => node.callee.name === 'require' && check(node, node.arguments[0]),
     };
   },
@@ -65,7 +66,7 @@ const packageLayers = {
     if (layerOf(name) < 0)
       return { Program: (node) => context.report({ node, message: `Give ${name} a layer in tooling/layers.mjs.` }) };
     const test = (path) => {
-      const [, other = name] = /^@tribune\/([^/]+)/.exec(path) ?? [];
+      const [, other = name] = /^(?:@tribune\/|(?:\.\.\/)+(?:lib\/|dev\/)?(?=[^/]+\/src\b))([^/]+)/.exec(path) ?? [];
       return (
         layerOf(other) < layerOf(name) || (other !== name && [name, other].every((one) => COMPONENTS.includes(one)))
       );

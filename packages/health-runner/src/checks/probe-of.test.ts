@@ -1,6 +1,7 @@
 import { globSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { checkDefinitionFromJson, externalDefinitionFrom } from '@tribune/model';
+import { checkDefinitionSchema } from '@tribune/http-api';
+import { checkDefinitionFromJson, externalDefinitionFrom, probesLocally } from '@tribune/model';
 import { check } from '../testing/runner-fixture';
 import { timeoutMsOf } from './probe';
 import { connects, kindOf, outputBytesMaxOf, probeOf } from './probe-of';
@@ -34,10 +35,13 @@ test('each kind of check with a probe has its row in FIELDS of this file', () =>
 });
 
 describe.each(Object.entries(FIELDS))('a check of the kind %s', (kind, fields) => {
-  test('has its field in check-definition.ts of http-api, and in TARGETS of check-rules.ts', () => {
+  test('has its field in check-definition.ts of http-api, and in check-rules.ts of model', () => {
     expect(parsed({ ...fields, Interval: '1s' }).problems).toEqual([]);
     expect(parsed(fields).problems).toMatchObject([{ field: 'Interval' }]);
   });
+
+  test("has its field in the catalog's definition, in records/check.ts of http-api", () =>
+    expect(Object.keys(checkDefinitionSchema().properties)).toEqual(expect.arrayContaining(Object.keys(fields))));
 
   test('has its name and its probe in probe-of.ts', () => {
     const { definition } = parsed({ ...fields, Interval: '1s' });
@@ -47,7 +51,7 @@ describe.each(Object.entries(FIELDS))('a check of the kind %s', (kind, fields) =
 
   test('is either refused in external-check.ts, or servers run it behind the address guard', () => {
     const external = externalDefinitionFrom(fields);
-    expect(external).toBeDefined();
+    expect(typeof external).toBe(probesLocally(parsed(fields).definition) ? 'string' : 'object');
     const isGuarded = probeOf(parsed(fields).definition, { ...LIMITS, guard: () => [] }) !== undefined;
     expect([isGuarded, connects(parsed(fields).definition)]).toEqual(Array(2).fill(typeof external === 'object'));
   });

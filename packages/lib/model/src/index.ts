@@ -293,6 +293,7 @@ export {
   upstreamService,
 } from './catalog-tenants';
 export { checkOfFile, serviceOfFile } from './definitions/file-tenant';
+export { probesLocally } from './definitions/check-rules';
 export { checkDefinitionFromJson } from './definitions/check-definition-json';
 export { defaultPortOf, serviceDefinitionFromJson } from './definitions/service-definition-json';
 export {

@@ -22,7 +22,7 @@ export function indexedNode(from: Unindexed<Node>, { createIndex, modifyIndex }:
     locality: from.locality ?? null,
     createIndex,
     modifyIndex,
-  };
+  } satisfies Record<keyof Node, unknown>;
 }
 
 export function indexedService(
@@ -51,7 +51,7 @@ export function indexedService(
     isProtected: from.isProtected,
     createIndex,
     modifyIndex,
-  };
+  } satisfies Record<keyof ServiceInstance, unknown>;
 }
 
 /** An instance of the local agent, which needs no node and no indexes. */
@@ -78,5 +78,5 @@ export function indexedCheck(from: Unindexed<HealthCheck>, { createIndex, modify
     definition: from.definition,
     createIndex,
     modifyIndex,
-  };
+  } satisfies Record<keyof HealthCheck, unknown>;
 }

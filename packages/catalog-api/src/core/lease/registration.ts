@@ -11,6 +11,7 @@ import {
   LEASE_TTL_MS,
   leasedAddressRules,
   leasedCheckKind,
+  probesLocally,
   leasedDefinitionJson,
   leasedNode,
   leasedNodeOf,
@@ -111,8 +112,7 @@ function checkRow(
 ): Unindexed<HealthCheck> {
   const type = leasedCheckKind(check);
   const field = `checks[${at}]`;
-  const isForeign =
-    check.args.length > 0 || check.ttlNs > 0 || check.osService !== '' || check.dockerContainerId !== '';
+  const isForeign = probesLocally(check) || check.ttlNs > 0 || check.dockerContainerId !== '';
   if (!type || isForeign)
     throw invalidArgument(field, 'must be an HTTP, TCP, UDP, GRPC or H2PING check: servers run it');
   if (!aimedCheck(check, instance))

@@ -3,16 +3,12 @@ import type { CheckDefinition } from '../service-definition';
 import { expectationProblems } from './check-expectations';
 import type { DefinitionProblem } from './definition-problem';
 
-/** The fields that say how a check is run, with the name to show. Each needs an interval. */
-const TARGETS: readonly (readonly [string, (check: Local<CheckDefinition>) => boolean])[] = [
-  ['HTTP', (check) => check.http !== ''],
-  ['TCP', (check) => check.tcp !== ''],
-  ['UDP', (check) => check.udp !== ''],
-  ['GRPC', (check) => check.grpc !== ''],
-  ['H2PING', (check) => check.h2ping !== ''],
-  ['OSService', (check) => check.osService !== ''],
-  ['ScriptArgs', (check) => check.args.length > 0],
-];
+const connects = ({ http, tcp, udp, grpc, h2ping }: Local<CheckDefinition>): boolean =>
+  Boolean(http || tcp || udp || grpc || h2ping);
+
+/** Whether a check has a probe that only an agent can run. */
+export const probesLocally = ({ osService, args }: Local<CheckDefinition>): boolean =>
+  osService !== '' || args.length > 0;
 
 const isAlias = (check: Local<CheckDefinition>): boolean => check.aliasNode !== '' || check.aliasService !== '';
 
@@ -20,7 +16,7 @@ export const isCheckStatus = (status: string): boolean => ['', 'passing', 'warni
 
 /** The rules of Consul's `CheckType.Validate`, in its order, and then those of the further fields; returns all problems, not only the first. */
 export function checkTypeProblems(check: Local<CheckDefinition>, path: string, prefix: string): DefinitionProblem[] {
-  const runs = TARGETS.some(([, isSet]) => isSet(check));
+  const runs = connects(check) || probesLocally(check);
   const { startPeriodNs = 0 } = check;
   const rules: [broken: boolean, field: string, text: string][] = [
     [check.intervalNs > 0 && check.ttlNs > 0, 'Interval', 'Interval and TTL cannot both be specified'],

@@ -535,7 +535,9 @@ describe.each<[Layout, number]>([
       expect(await reload(scene, probes, MISTAKE)).toEqual([500]);
       expect(await behaviourOf(scene, probes)).toEqual(former);
       expect(await reload(scene, probes)).toEqual([200]);
-      expect(await behaviourOf(scene, probes)).toEqual(fresh);
+      const hint =
+        '`reload` in launcher/src/pieces must pass each of these values on, and its component must keep no copy';
+      expect({ [hint]: await behaviourOf(scene, probes) }).toEqual({ [hint]: fresh });
       expect(scene.log.filter((line) => line.includes('need a restart'))).toEqual([]);
     });
   });
