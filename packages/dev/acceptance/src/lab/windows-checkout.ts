@@ -6,9 +6,9 @@ import type { Wine } from './wine';
 
 /** The bundler names these dependencies by their place in pnpm's usual layout. */
 const NAMED = [
-  ['platform', 'koffi'],
-  ['platform', '@koromix'],
-  ['protocol', '@grpc/reflection'],
+  ['lib/platform', 'koffi'],
+  ['lib/platform', '@koromix'],
+  ['lib/protocol', '@grpc/reflection'],
 ] as const;
 
 /**

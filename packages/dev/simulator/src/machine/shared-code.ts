@@ -10,7 +10,7 @@ import { isUnchanged } from './node-api';
 /** These modules keep state for their whole process, so each process has its own copy. Caches of pure results can be shared. */
 const WITH_PROCESS_STATE = [
   'authority/dist/vault/vault-client.js',
-  'catalog-api/dist/http/areas/snapshot/scratch.js',
+  'areas/snapshot/scratch.js',
   'catalog-api/dist/http/large-bodies.js',
   'consul-rpc/dist/follower/grpc-refusal.js',
   'grpc-js/build/src/subchannel-pool.js',
@@ -21,7 +21,7 @@ const WITH_PROCESS_STATE = [
   'platform/dist/memory/process-memory.js',
   'platform/dist/network/inherited-sockets.js',
   'platform/dist/network/spare-descriptors.js',
-  'platform/dist/network/unix-datagram.js',
+  '/unix-datagram.js',
   'protocol/dist/grpc/slow-readers.js',
 ];
 

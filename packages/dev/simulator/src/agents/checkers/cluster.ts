@@ -36,9 +36,9 @@ const BOUNDED = [
   ...['raft-core/dist/core/entry-cache', 'raft-core/dist/server/log-times', 'raft-core/dist/server/state-audit'],
   ...['history', 'feed-hub', 'topic-registry'].map((name) => `raft-core/dist/server/feed/${name}`),
   'state-store/dist/transaction/transaction',
-  ...['change-log', 'recent-changes', 'service-changes'].map((name) => `catalog-api/dist/core/watch/${name}`),
+  ...['change-log', 'recent-changes', 'service-changes'].map((name) => `/watch/${name}`),
   // These have an entry for each route and status.
-  ...['platform/dist/metrics/', 'telemetry/dist/read-series', 'catalog-api/dist/http/request-metrics'],
+  ...['platform/dist/metrics/', '/read-series', 'catalog-api/dist/http/request-metrics'],
 ];
 
 /** The leader replaces the node of a lost disk, with its instances, within this time. */
@@ -136,5 +136,5 @@ export const noLeaks: Checker = function* ({ resources, servers }) {
 
 const unboundedIn = ({ entries = {} }: Resources): (readonly [string, Held])[] =>
   Object.keys(entries)
-    .filter((place) => !BOUNDED.some((module) => place.startsWith(module)))
+    .filter((place) => !BOUNDED.some((module) => place.includes(module)))
     .map((place) => [`entries of ${place}`, { count: (one) => one.entries?.[place] ?? 0, slack: slackOf(place) }]);
