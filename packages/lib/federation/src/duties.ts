@@ -69,7 +69,7 @@ export class Duties {
     const fence = new Fence(state, view, hold);
     const writes = new ServerWrites(new Writes(state, hold), view, options);
     const contact = new PeeringContact(state, fence, options);
-    this.peerStreams = new PeerStreams(options, new PeeringRows(view, writes, fence), {
+    this.peerStreams = new PeerStreams({ ...options, process: random.uuid() }, new PeeringRows(view, writes, fence), {
       ...{ clock, logger: logger.child('peering') },
       ownServers: async () => serverAddresses((await contact.own()).addresses),
     });

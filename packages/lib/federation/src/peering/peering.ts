@@ -32,6 +32,8 @@ export interface PeeringStream {
   readonly nextSecret?: string | undefined;
   /** The server here that has the stream, or had it last. */
   readonly server?: string | undefined;
+  /** The process of that server, which can have several. */
+  readonly process?: string;
 }
 
 export interface PeerContact {

@@ -72,7 +72,7 @@ export class PeerDialer implements SingleTask {
           .some(({ checkId, status }) => checkId === 'serfHealth' && status === 'critical'));
     for (const { ID, State, stream, isFailing } of entries.ofKind(PEERING).map(peeringOf))
       if (State === 'ACTIVE' && !isFailing && isGone(stream?.server))
-        await this.streams.markFailing(ID, { wasAt: isGone }).catch(() => undefined);
+        await this.streams.markFailing(ID, { wasAt: (last) => isGone(last?.server) }).catch(() => undefined);
   }
 
   /** Holds one stream after the other until the peering ends. */

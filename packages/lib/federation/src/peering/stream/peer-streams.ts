@@ -20,6 +20,8 @@ export const LOST_MS = 10_000;
 export interface StreamsOptions {
   readonly datacenter: string;
   readonly nodeName: string;
+  /** It tells this process from the others of its server. */
+  readonly process: string;
 }
 
 export interface StreamsPorts {
@@ -96,13 +98,16 @@ export class PeerStreams {
     for (const stream of this.open.values()) stream.fail(new Error('this server stops'));
   }
 
+  private readonly isOwn = (stream: Peering['stream']): boolean =>
+    stream?.server === this.options.nodeName && stream.process === this.options.process;
+
   private opened({ ID }: Peering): Promise<void> {
-    const server = this.options.nodeName;
+    const { nodeName: server, process } = this.options;
     const edit = (before: Peering): Peering | undefined => {
       const { stream, isFailing, State } = before;
-      if (!stream || State === 'TERMINATED' || (stream.server === server && !isFailing && State === 'ACTIVE'))
+      if (!stream || State === 'TERMINATED' || (this.isOwn(stream) && !isFailing && State === 'ACTIVE'))
         return undefined;
-      return { ...before, State: 'ACTIVE', isFailing: undefined, stream: { ...stream, server } };
+      return { ...before, State: 'ACTIVE', isFailing: undefined, stream: { ...stream, server, process } };
     };
     return this.rows.change(ID, edit, 'the peer is connected');
   }
@@ -111,7 +116,7 @@ export class PeerStreams {
   private async lost(id: string): Promise<void> {
     await sleep(this.ports.clock, LOST_MS);
     if (this.open.has(id)) return;
-    await this.markFailing(id, { wasAt: (server) => server === this.options.nodeName }).catch((error: unknown) =>
+    await this.markFailing(id, { wasAt: this.isOwn }).catch((error: unknown) =>
       this.ports.logger.warn('what is known of a peer was not stored', { error: messageOf(error) }),
     );
   }
@@ -122,10 +127,10 @@ export class PeerStreams {
     {
       wasAt = () => true,
       reason = 'the peer does not answer',
-    }: { readonly wasAt?: (server: string | undefined) => boolean; readonly reason?: string },
+    }: { readonly wasAt?: (stream: Peering['stream']) => boolean; readonly reason?: string },
   ): Promise<void> {
     const edit = (before: Peering): Peering | undefined =>
-      before.State !== 'ACTIVE' || before.isFailing || !wasAt(before.stream?.server)
+      before.State !== 'ACTIVE' || before.isFailing || !wasAt(before.stream)
         ? undefined
         : { ...before, isFailing: true };
     return this.rows.change(id, edit, reason);
