@@ -90,11 +90,11 @@ export class PublicKv implements Forwarding<KvApi> {
   }
 
   async put(request: KvPut): Promise<{ readonly revision: number; readonly written: boolean }> {
-    this.checkStored(request.key, request.value);
+    const operation = putOperation(request);
+    this.checkStored(request.key, request.value, operation.verb);
     checkFlags('flags', request.flags ?? 0n);
     checkCondition(request);
-    const command = { type: 'kv', operation: putOperation(request) } as const;
-    const { revision, outcome } = await this.collaborators.state.commit(command, request.message);
+    const { revision, outcome } = await this.collaborators.state.commit({ type: 'kv', operation }, request.message);
     return { revision, written: succeeded(outcome) };
   }
 
@@ -147,9 +147,9 @@ export class PublicKv implements Forwarding<KvApi> {
     return past.tables;
   }
 
-  checkStored(key: StoredName, value: Uint8Array): void {
+  checkStored(key: StoredName, value: Uint8Array, verb: KvOperation['verb'] = 'set'): void {
     checkKey('key', key);
-    checkAccepted('key', { verb: 'set', key }, this.collaborators.limits);
+    checkAccepted('key', { verb, key }, this.collaborators.limits);
     checkSize('value', value.length, this.collaborators.limits.kvMaxValueSize);
   }
 

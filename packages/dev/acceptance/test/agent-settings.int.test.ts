@@ -107,6 +107,7 @@ describe('settings that only the client agent has hold for the requests that it 
     expect(await statusesAt(agent)).toEqual([200, 'OK', 'OK']);
     for (const one of [server, client]) {
       expect(await statusesAt(one)).toEqual([400, 'INVALID_ARGUMENT', 'INVALID_ARGUMENT']);
+      expect(await grpcStatusOf(one, 'txn', { ops: [{ verb: 'UNLOCK', key, session: 'none' }] })).toBe('OK');
       expect(await grpcStatusOf(one, 'delete', { key })).toBe('OK');
     }
   });

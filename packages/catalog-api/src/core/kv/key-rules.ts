@@ -39,8 +39,8 @@ export class KeyRules {
 /** A transaction can always be as large as one value. */
 export const txnBytesMax = (limits: KeyLimits): number => Math.max(limits.kvMaxValueSize, limits.txnMaxReqLen);
 
-/** These verbs can create a key. Reads and deletions still reach the keys that were stored without a check. */
-const STORES: ReadonlySet<string> = new Set(['set', 'cas', 'lock', 'unlock']);
+/** These verbs can create a key. Reads, releases and deletions still reach the keys that were stored without a check. */
+const STORES: ReadonlySet<string> = new Set(['set', 'cas', 'lock']);
 
 /** Returns what is wrong with the key of an operation that no URL names. */
 export function keyProblem(verb: string, key: string, limits: Pick<KeyLimits, 'allowsAnyKey'>): string | undefined {
