@@ -57,7 +57,7 @@ export class CatalogApi {
   readonly http: Startable = {
     start: async () => {
       const core = SharedCoreModule.of(this.coreModule, this.coreApp!);
-      const imports = [core, HttpModule.of(this.options, this.collaborators)];
+      const imports = [core, HttpModule.of(this.collaborators)];
       this.httpApp = await applicationOf({ module: AreasModule, imports });
       this.listeners = this.httpApp.get<Listeners>(Listeners);
       await this.listeners.server.start();

@@ -4,5 +4,5 @@
  */
 export { createDnsGateway, type DnsGateway } from './gateway';
 export type { QueryLimit } from './server/query-limit';
-export { dnsBoundsDefaults, dnsGatewayDefaults, type DnsGatewayOptions, type DnsSettings } from './options';
+export { dnsBoundsDefaults, type DnsGatewayOptions, type DnsSettings } from './options';
 export { validateDnsSettings } from './options-validation';

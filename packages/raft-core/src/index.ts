@@ -3,8 +3,8 @@
  * @packageDocumentation
  */
 export { createRaftServer, type RaftServer } from './server/raft-server';
-export { validateServerOptions, type GossipKeys, type RaftServerOptions } from './server/options';
-export { autopilotDefaults, autopilotFromJson } from './leader-duties/autopilot-settings';
+export { type GossipKeys, type RaftServerOptions } from './server/options';
+export { autopilotDefaults } from './leader-duties/autopilot-settings';
 export { wasSoleVoter } from './storage/head-file';
 export { RaftNode } from './node/raft-node';
 export type { ReadIndexOutcome } from './node/outcomes';

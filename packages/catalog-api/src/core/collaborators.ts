@@ -43,11 +43,11 @@ export interface CatalogApiCollaborators {
   readonly random: Random;
   readonly logger: Logger;
   readonly metrics: Metrics;
-  /** The same metrics under Consul's names. @default started and stopped with the HTTP API */
-  readonly telemetry?: Telemetry;
+  /** The same metrics under Consul's names. */
+  readonly telemetry: Telemetry;
   readonly control: AgentControl;
-  /** It is started and stopped elsewhere. @default one that follows `view` */
-  readonly tenancy?: TenancySwitch | undefined;
+  /** It is started and stopped elsewhere. */
+  readonly tenancy: TenancySwitch;
   /** @default no access control */
   readonly access?: AccessControl;
   /** On a server, shared with the other interfaces. They follow `view` while the HTTP API runs. @default its own */
@@ -66,7 +66,7 @@ export interface CatalogApiCollaborators {
   readonly replicationToken?: () => string;
   /** @default there is no DNS server */
   readonly dnsRules?: () => DnsRules | undefined;
-  /** Connections to other datacenters, which are started and stopped elsewhere. @default their own */
+  /** Connections to other datacenters, which are started and stopped elsewhere. @default there are none */
   readonly datacenters?: Datacenters;
   /** The streams of this server to peers. @default it has none */
   readonly peerStreams?: Pick<PeerStreams, 'revision' | 'heardMsOf'> | undefined;

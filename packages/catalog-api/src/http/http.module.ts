@@ -1,18 +1,10 @@
-import {
-  Inject,
-  Module,
-  type DynamicModule,
-  type OnApplicationShutdown,
-  type OnModuleInit,
-  type Provider,
-} from '@nestjs/common';
+import { Module, type DynamicModule, type Provider } from '@nestjs/common';
 import { NO_ACCESS_CONTROL } from '@tribune/acl';
 import { Datacenters, PrimaryDatacenter, RemoteWrites, ServerWrites } from '@tribune/federation';
 import { OtherServers } from '@tribune/pipeline/forwarding';
-import { inSequence, messageOf, type Clock, type Logger, type Startable } from '@tribune/platform';
+import { messageOf, type Clock, type Logger } from '@tribune/platform';
 import { TenancySwitch, Writes } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
-import { Telemetry } from '@tribune/telemetry';
 import type { CatalogApiCollaborators } from '../core/collaborators';
 import type { QueryResources } from '../core/queries/query-run';
 import { constructed } from '../wiring/constructed';
@@ -53,36 +45,16 @@ const SERVICES: readonly Provider[] = [
   OwnWork,
 ];
 
-/** What every area uses besides the core. It starts and stops the collaborators that nobody has given. */
+/** What every area uses besides the core. */
 @Module({})
-export class HttpModule implements OnModuleInit, OnApplicationShutdown {
-  private readonly own: Startable;
-
-  constructor(
-    @Inject(tokens.COLLABORATORS) given: CatalogApiCollaborators,
-    tenancy: TenancySwitch,
-    @Inject(TELEMETRY) telemetry: Telemetry,
-    datacenters: Datacenters,
-  ) {
-    const others: readonly unknown[] = [given.tenancy, given.telemetry, given.datacenters];
-    this.own = inSequence([tenancy, telemetry, datacenters].filter((part) => !others.includes(part)));
-  }
-
-  static of(options: CatalogApiOptions, collaborators: CatalogApiCollaborators): DynamicModule {
-    const providers = [...valuesOf(options, collaborators), ...SERVICES];
+export class HttpModule {
+  static of(collaborators: CatalogApiCollaborators): DynamicModule {
+    const providers = [...valuesOf(collaborators), ...SERVICES];
     return { module: HttpModule, global: true, providers, exports: providers };
-  }
-
-  onModuleInit(): Promise<void> {
-    return this.own.start();
-  }
-
-  onApplicationShutdown(): Promise<void> {
-    return this.own.stop();
   }
 }
 
-function valuesOf(options: CatalogApiOptions, given: CatalogApiCollaborators): Provider[] {
+function valuesOf(given: CatalogApiCollaborators): Provider[] {
   const { access = NO_ACCESS_CONTROL, userToken = () => '' } = given;
   return [
     { provide: tokens.AUTHORITY, useValue: given.authority },
@@ -93,8 +65,8 @@ function valuesOf(options: CatalogApiOptions, given: CatalogApiCollaborators): P
     { provide: tokens.AGENT_TOKEN, useValue: given.agentToken ?? (() => '') },
     { provide: tokens.DNS_RULES, useValue: given.dnsRules ?? (() => undefined) },
     { provide: REPLICATION_TOKEN, useValue: given.replicationToken ?? (() => '') },
-    { provide: TELEMETRY, useValue: given.telemetry ?? new Telemetry(given, options.telemetry) },
-    { provide: TenancySwitch, useValue: given.tenancy ?? new TenancySwitch(given) },
+    { provide: TELEMETRY, useValue: given.telemetry },
+    { provide: TenancySwitch, useValue: given.tenancy },
     { provide: RequestTokens, useValue: new RequestTokens(access, userToken) },
   ];
 }

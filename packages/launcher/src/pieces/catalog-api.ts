@@ -123,7 +123,7 @@ function collaboratorsOf(
   { state: { data, clients }, membership, agent }: CatalogNeeds,
 ): CatalogApiCollaborators {
   return {
-    ...{ ...ports, ...clients, membership, agent, control },
+    ...{ ...ports, ...clients, membership, agent, control, tenancy: clients.tenancy! },
     forGrpc: { state: data.state, journal: data.journal, view: data.view, access: data.access ?? clients.access },
     https: security.https === 'plain' ? undefined : { addresses: config.https, security: security.https },
     logSource: head?.logOf(ports.logger) ?? ports.logger,

@@ -3,13 +3,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { NO_ACCESS_CONTROL, TokenResolver } from '@tribune/acl';
 import { CatalogApi } from '@tribune/catalog-api';
-import type { AgentConfig } from '@tribune/config';
+import { telemetryOptionsOf, type AgentConfig } from '@tribune/config';
 import { createDnsGateway } from '@tribune/dns-gateway';
 import { Datacenters } from '@tribune/federation';
 import { inSequence, Metrics, silentLogger, systemClock, systemRandom, type LogSource } from '@tribune/platform';
 import { type MembershipApi } from '@tribune/protocol';
 import { TenancySwitch } from '@tribune/replica';
 import type { View } from '@tribune/state-store';
+import { Telemetry } from '@tribune/telemetry';
 import { localSocket } from '@tribune/platform/system';
 import { dnsOptionsOf } from '../options/dns-options';
 import { httpOptionsOf } from '../options/http-options';
@@ -72,6 +73,7 @@ async function compose(config: AgentConfig, socketPath: string, { view, manageme
       ...shared,
       // It is never started, so it knows no server of another datacenter.
       datacenters: new Datacenters({ datacenter, domain: dnsOptions.domain, security: 'plain' }, shared),
+      telemetry: new Telemetry(ports, telemetryOptionsOf(config)),
       authority: absent('certificate authority'),
       agent: absent('local services'),
       control: absent('agent'),

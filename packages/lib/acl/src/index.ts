@@ -21,7 +21,7 @@ export {
 } from './authorizer';
 export { createAuthorizer, type AuthorizerOptions } from './decisions/create-authorizer';
 export type { Policy } from './decisions/rule-table';
-export { hasBlocks, lineOfRule, parseRules, type RulesOptions } from './rules/parse-rules';
+export { hasBlocks, lineOfRule, parseRules } from './rules/parse-rules';
 export { ruleText, type Access, type PolicyRules, type Rule } from './rules/rule';
 export { RulesError } from './rules/rules-error';
 export {
@@ -36,7 +36,7 @@ export {
   type LocalAccessControl,
   type TokenUse,
 } from './grant';
-export { AccessError, denied, forbidden, unknownToken, type AccessErrorDetail } from './access-error';
+export { AccessError, denied, forbidden, unknownToken } from './access-error';
 export { vetCommand } from './enforcement/command-access';
 export { canReadEntry, enforceEntry, enforceEntryRead } from './enforcement/entry-access';
 export {
@@ -63,18 +63,10 @@ export { canReadRow, canReadWhole, shownCheck, shownDelta, visibleDeltas, visibl
 export { transactionErrors, visibleResults } from './enforcement/transaction-access';
 export { VisibleTables } from './enforcement/visible-tables';
 
-export { changedPolicy, isPolicyName, type GivenPolicy } from './changes/policy';
-export { changedRole, isRoleName, type GivenRole } from './changes/role';
-export { variablesProblem, type GivenTemplatedPolicy } from './changes/templated-policies';
-export {
-  cannotFindToken,
-  changedToken,
-  checkAccessor,
-  isExpired,
-  newToken,
-  type GivenToken,
-  type NewToken,
-} from './changes/token';
+export { changedPolicy, isPolicyName } from './changes/policy';
+export { changedRole, isRoleName } from './changes/role';
+export { variablesProblem } from './changes/templated-policies';
+export { cannotFindToken, changedToken, checkAccessor, isExpired, newToken, type GivenToken } from './changes/token';
 export { isIdentityName } from './changes/identities';
 export { isUuid } from './changes/ids';
 
@@ -125,13 +117,7 @@ export { builtinPolicy, MANAGEMENT_POLICY } from './objects/builtin-policies';
 export { policyEntry, roleEntry, tokenEntry, type ObjectEntry } from './objects/entries';
 export { expandedToken, flatExpandedToken, flatPolicyJson } from './objects/expanded';
 export { secretName } from './objects/hash';
-export {
-  bootstrapCommand,
-  creation,
-  initialEntries,
-  managementToken,
-  type InitialConfig,
-} from './objects/initial-entries';
+export { bootstrapCommand, creation, initialEntries, managementToken } from './objects/initial-entries';
 export { policyJson, policySummaryJson, roleJson, shownPolicyJson, syntheticJson, tokenJson } from './objects/json';
 export {
   policyNamed,

@@ -2,7 +2,7 @@
  * Fair shares for clients, and the rate limits that configuration entries set.
  * @packageDocumentation
  */
-export { BURST_S, ClientLimits, LIMITED_METRIC, type LimitedRequest } from './client-limits';
+export { BURST_S, ClientLimits, LIMITED_METRIC } from './client-limits';
 export type { TokenDirectory } from './identity';
 export { LIMITED_CLIENT_METRIC } from './limited-clients';
 export type { Spent } from './spending';

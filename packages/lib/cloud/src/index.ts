@@ -1,5 +1,5 @@
 export { azureContainer, type AzureContainerSettings } from './buckets/azure-container';
 export type { Bucket } from './buckets/bucket';
 export { googleBucket } from './buckets/google-bucket';
-export { discover, inspectQuery, type QueryInspection } from './discovery/discover';
+export { discover, inspectQuery } from './discovery/discover';
 export { withoutSecrets } from './discovery/secrets';

@@ -20,23 +20,22 @@ export {
   type SplitterNode,
 } from './chain/chain';
 export { isNearestFirstFor } from './chain/nearest-first';
-export { fixedChain, type FixedTarget } from './chain/fixed-chain';
+export { fixedChain } from './chain/fixed-chain';
 export type { Target } from './chain/target';
 export { defaultsOf, resolverOf } from './named-ports';
 export { isHttpLike } from './settings/protocol';
 export { isHashBased } from './kinds/load-balancer';
-export { compileChain, type ChainOverrides, type ChainRequest } from './chain/compile';
+export { compileChain, type ChainOverrides } from './chain/compile';
 export { inconsistency, referenceProblem, type Change } from './consistency';
 export { decodeOverrides, overridesSchema } from './chain/overrides';
 export { leadsTo, ROUTING_KINDS, servicesLinkedTo } from './chain/sources';
 export type { Entries } from './entries';
-export { hash64 } from './hash';
 export { fieldsOf, type Field } from './extensions/envoy-messages';
 export { extensionsFor, type Extension, type ExtensionNamed } from './extensions/extension';
 export { PATCHED_MESSAGES, type Patch } from './extensions/property-override';
 export { fitsConstraints } from './extensions/version-constraint';
-export { exportsOf, importedServices, isExported, isUsableIn, resolvedExports, type ResolvedExport } from './exports';
-export { groupNamed, type Group, type GroupMember } from './sameness';
+export { exportsOf, importedServices, isExported, isUsableIn, resolvedExports } from './exports';
+export { groupNamed, type Group } from './sameness';
 export { tenantProblem } from './tenancy/qualified-entry';
 export { listedScope, scopeProblem } from './tenancy/scope';
 export {
@@ -72,8 +71,8 @@ export {
 } from './intentions/match';
 export { decidingIntentions, type DecidingIntention } from './intentions/sources';
 export { locationProblem, namespaceProblem, parseQualifiedName, type QualifiedName } from './intentions/qualified-name';
-export { nameText, type Entry, type FilterProblem, type Kind, type Stored } from './kind';
-export { isSameName, nameKey, oneNamed } from './name';
+export { nameText, type Entry, type Kind, type Stored } from './kind';
+export { isSameName, nameKey } from './name';
 export { KIND_NAMES, kindNamed, relatedServices } from './kinds';
 export { limitRules, LIMIT_KINDS, type LimitRule } from './limit-rules';
 export type { RequestCategory } from '@tribune/http-api';
@@ -81,7 +80,6 @@ export { apiGateway, type ApiGateway } from './kinds/api-gateway';
 export { fileSystemCertificate } from './kinds/file-system-certificate';
 export { httpRoute, type HttpRoute } from './kinds/http-route';
 export { certificateHosts, inlineCertificate } from './kinds/inline-certificate';
-export { tcpRoute } from './kinds/tcp-route';
 export { boundApiGateway, type BoundApiGateway } from './kinds/bound-api-gateway';
 export { exportedServices, type ExportedServices } from './kinds/exported-services';
 export { ingressGateway, type IngressGateway } from './kinds/ingress-gateway';
@@ -116,7 +114,6 @@ export {
 export { jwtProvider, type JwtProvider } from './kinds/jwt-provider';
 export { concernsKey, keyRules, type KeyRules } from './kinds/key-rules';
 export { mesh, meshOf, type Mesh } from './kinds/mesh';
-export { GLOBAL } from './kinds/proxy-defaults';
 export type { LoadBalancer } from './kinds/service-resolver';
 export type { Route } from './kinds/service-router';
 export type { HeaderModifiers } from './kinds/proxy-settings';

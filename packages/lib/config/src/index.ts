@@ -15,7 +15,7 @@ export { parseFlags, type Flags } from './load/flags';
 export { readSource, type SourceFormat } from './load/read-source';
 export { advertisedRpcHost, ownRpcAddress } from './own-rpc';
 export { canServePeers, isLocal } from './plan/layout';
-export type { NodePlan, Plan } from './plan/plan';
+export type { Plan } from './plan/plan';
 export { planOf, type Invocation } from './plan/plan-of';
 export { readServiceFiles } from './read-service-files';
 export { isReloaded, takenOver } from './reload';

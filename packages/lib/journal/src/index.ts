@@ -4,7 +4,6 @@
  * @packageDocumentation
  */
 export { LevelDatabase } from './database/level-database';
-export { Journal, type JournalCollaborators } from './journal';
+export { Journal } from './journal';
 export { journalDefaults, type JournalOptions } from './options';
 export type { OtherServer } from './recording/gap-filler';
-export type { AppliedChanges } from './recording/change-queue';

@@ -10,7 +10,6 @@ export {
   isMaintenance,
   NODE_MAINTENANCE_CHECK_ID,
   SERF_HEALTH_CHECK_ID,
-  SERVICE_MAINTENANCE_CHECK_PREFIX,
   derivedCheckId,
   type CheckServiceNode,
   type HealthCheck,
@@ -30,11 +29,10 @@ export {
   voteLabels,
   voteRules,
   type RatedServer,
-  type VoteRules,
   type VoteTags,
 } from './autopilot/voters';
 export { failureTolerance, nextVoteChange, type VoteChange } from './autopilot/vote-change';
-export { upgradeStatus, type UpgradeStatus } from './autopilot/upgrade-status';
+export { upgradeStatus } from './autopilot/upgrade-status';
 export { decidingChecks, healthy, isAnswered, withTag } from './discovery/instance-choice';
 export { nodeAddress, ownAddress, type AddressFamily } from './discovery/instance-address';
 export {
@@ -62,7 +60,6 @@ export {
   overridingChecks,
   type CheckSubject,
   type Override,
-  type OwnCheck,
 } from './override';
 export {
   expiredLeaseCheck,
@@ -82,10 +79,10 @@ export {
   type SigningRates,
 } from './definitions/authority-settings';
 export { authorityKeyProblem } from './definitions/authority-keys';
-export { awsAuthoritySettings, type AwsAuthoritySettings } from './definitions/aws-settings';
+export { awsAuthoritySettings } from './definitions/aws-settings';
 export { loginFilesOf, vaultSettings, type VaultLogin, type VaultSettings } from './definitions/vault-settings';
 export { RPC_METHODS } from './rpc-methods';
-export { PROXY_REJECTION, rejectionName, type ProxyRejection, type RejectedResource } from './proxy-rejection';
+export { PROXY_REJECTION, rejectionName, type ProxyRejection } from './proxy-rejection';
 export {
   connectsDatacenters,
   connectsServers,
@@ -103,12 +100,9 @@ export {
   PEER_EXPORTS,
   PEER_INSTANCES,
   PEER_MESH,
-  PEER_STREAMS,
   PEERING,
   peerInstances,
-  type PeerGateway,
   type PeerMesh,
-  type PeerServers,
   type PeerService,
 } from './peering';
 export { ownTrust, recognizedPeers, type Trust } from './trust';
@@ -173,14 +167,7 @@ export {
   INITIAL_MANAGEMENT_SETTING,
   TOKEN_USES,
 } from './acl-kinds';
-export {
-  CLUSTER_CA,
-  CLUSTER_CA_FILE,
-  clusterCaIn,
-  trustedCertificates,
-  type ClusterCa,
-  type FormerCa,
-} from './cluster-ca';
+export { CLUSTER_CA, CLUSTER_CA_FILE, clusterCaIn, trustedCertificates, type ClusterCa } from './cluster-ca';
 export {
   FOUNDING_FILE,
   FOUNDING_SNAPSHOT_FILE,
@@ -278,7 +265,7 @@ export {
 export { type CheckDefinition, type ServiceDefinition } from './service-definition';
 export { instanceWithoutCredentials, maskedOutput, withoutCredentials } from './check-credentials';
 export { secretMasker } from './echoed-secrets';
-export { isPublicHeader, MASK, maskedUrl } from './masked-request';
+export { maskedUrl } from './masked-request';
 export {
   checkDefinitionIn,
   checkIn,
@@ -391,12 +378,7 @@ export {
   OWNER_TAG,
   REGISTRATION_DIRECTORIES,
 } from './node-components';
-export {
-  defaultIntentionOf,
-  isAllowedByDefault,
-  type DefaultIntention,
-  type IntentionSettings,
-} from './default-intention';
+export { defaultIntentionOf, isAllowedByDefault, type DefaultIntention } from './default-intention';
 export { embeddedCheckIds, maintainedInstance, sidecarCheckIds, sidecarIdOf } from './check-ids';
 export { RECORD_SEAL, sealDigest, SEALS_REQUIRED } from './record-seal';
 export { sharedTags } from './shared-tags';

@@ -83,7 +83,7 @@ export { DiskFiles, type StateFiles, type WriteOptions } from './files/state-fil
 export { scratchDirectory } from './files/scratch-directory';
 export { endProcess } from './lifecycle/process';
 export { runService, type OnShutdown } from './lifecycle/service-main';
-export { Changes, holdsWithin, until, type Follow } from './lifecycle/changes';
+export { Changes, holdsWithin, until } from './lifecycle/changes';
 export { Followed, type Current } from './lifecycle/followed';
 export { firstNotReady, inSequence, type Readiness, type Startable } from './lifecycle/startable';
 export { isCipherSuite } from './tls/cipher-suites';

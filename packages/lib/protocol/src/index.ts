@@ -70,11 +70,9 @@ export {
   type Stamp,
 } from './api/journal';
 export {
-  DETECTIONS,
   type AnswerOutcome,
   type Coordinate,
   type Detection,
-  type DetectionKind,
   type KeyringResponse,
   type MemberQuery,
   type MemberQueryOutcome,
@@ -201,7 +199,7 @@ export { permissionDenied, permissionDeniedReason, bearerToken, tokenOf } from '
 export { FOR_SERVERS, StateService, unavailable } from './grpc/state-service';
 export { MembershipService } from './grpc/membership-service';
 export { pingSlackFor, type Connection } from './link/connection';
-export { LEADERLESS_MS, LinkState, type LinkPhase } from './link/link-state';
+export { LEADERLESS_MS, LinkState } from './link/link-state';
 export { lineageOf, type ListedServer } from './link/own-cluster';
 export { SENDS_MAX } from './link/retry-rule';
 export { ServerLink } from './link/server-link';
@@ -271,7 +269,7 @@ export {
   type EnrolmentCertificate,
   type EnrolmentConfiguration,
 } from './api/enrolment';
-export { type ControlApi, ProgramMetrics } from './api/control';
+export { type ControlApi } from './api/control';
 export {
   AGENT_TOKENS,
   ownTokenOf,

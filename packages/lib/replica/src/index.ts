@@ -9,7 +9,7 @@ export type { FeedView } from './feed-view';
 export type { StoredAnswersOptions } from './stored/options';
 export { leafMetrics } from './leaf-certificates/leaf-metrics';
 export { LeafCertificates } from './leaf-certificates/leaf-certificates';
-export type { Leaf, LeafOwner } from './leaf-certificates/leaf';
+export type { Leaf } from './leaf-certificates/leaf';
 export type { GivenResponse } from './stored/stored-answers';
 export type { Recording } from './stored/recordings';
 export { isDiscoveryTopic } from './stored/stored-rows';

@@ -64,7 +64,7 @@ export { decodeStamp, stampCommand, stampLength, stampTimeMs } from './encoding/
 export { levelMarkOf } from './encoding/level-codec';
 export { LeastMemory } from './snapshot/least-memory';
 export { RESTORE_BELOW_LEVEL } from './snapshot/kept-records';
-export { RestorePlan, type RestoreEffect, type RestoreSubject } from './snapshot/restore-plan';
+export { RestorePlan, type RestoreEffect } from './snapshot/restore-plan';
 export { encodeChunks, joinChunks } from './snapshot/chunks';
 
 export type { Change } from './journal/change';
