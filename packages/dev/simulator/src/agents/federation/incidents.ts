@@ -92,7 +92,11 @@ async function backUp(worlds: Worlds, cluster: Cluster, copies: readonly Copy[])
     });
 }
 
-const restored = ofServers(async (worlds, cluster, copies) => (await backUp(worlds, cluster, copies))());
+const restoredInPlace = ofServers(async (worlds, cluster, copies) => (await backUp(worlds, cluster, copies))());
+
+/** While the cluster level is held for a rollback, a cluster accepts its own snapshot only into empty servers. */
+const restored: Strike = (worlds, cluster, copies) =>
+  (cluster.rollout.hasPrevious ? rebuilt : restoredInPlace)(worlds, cluster, copies);
 
 /** The servers start empty, and get the backup only after a while. The others must keep their copies meanwhile. */
 const rebuilt = ofServers(async (worlds, cluster, copies) => {
