@@ -33,6 +33,7 @@ export function httpCall(operation, query, handler, { token = '', address = '10.
       layout: 'compact',
       caller: new Caller(token, NO_ACCESS_CONTROL, { node: 'n1', address, message: '' }),
       keyLimits: catalogApiDefaults.limits,
+      bodyBytesMax: catalogApiDefaults.limits.bodyBytesMax,
       here: 'dc1',
     },
   );

@@ -68,6 +68,7 @@ export interface Decoded {
   /** The token of the request. */
   readonly caller: Caller;
   readonly keyLimits: KeyLimits;
+  readonly bodyBytesMax: number;
   readonly confirmTenancy: (call: Call) => Promise<void>;
   readonly rejection: Reply | undefined;
   /** The datacenter of this agent. */
@@ -301,7 +302,7 @@ export class Call implements Operation<Reply>, Demand {
   }
 
   /** The whole body; answers 413 as soon as more than `bytesMax` bytes are announced or have arrived. */
-  async body(bytesMax: number, tooLarge?: (bytes: number) => string): Promise<Buffer> {
+  async body(bytesMax = this.decoded.bodyBytesMax, tooLarge?: (bytes: number) => string): Promise<Buffer> {
     if (this.bodyRead) return this.bodyRead;
     const body = await readBody(this.request, this.response, bytesMax, tooLarge);
     if (this.bodyBytes === 0) this.caller.account?.spendRequestBytes(body.length);

@@ -192,6 +192,7 @@ export class Dispatcher {
       layout,
       caller,
       keyLimits,
+      bodyBytesMax: this.options.limits.bodyBytesMax,
       confirmTenancy: pipeline.confirmTenancy,
       rejection,
       here,

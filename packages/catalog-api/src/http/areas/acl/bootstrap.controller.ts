@@ -1,11 +1,9 @@
-import { Controller, Inject } from '@nestjs/common';
+import { Controller } from '@nestjs/common';
 import { bootstrapRequest } from '@tribune/http-api';
 import type { Call } from '../../call';
 import { json, type Reply } from '../../reply';
 import { Serves } from '../../route';
 import { decodeBytes } from '../../decode-body';
-import type { CatalogApiOptions } from '../../../wiring/options';
-import { OPTIONS } from '../../../wiring/tokens';
 import { AclReads } from './acl-reads';
 import { BootstrapService } from './bootstrap.service';
 
@@ -14,7 +12,6 @@ export class BootstrapController {
   constructor(
     private readonly reads: AclReads,
     private readonly service: BootstrapService,
-    @Inject(OPTIONS) private readonly options: CatalogApiOptions,
   ) {}
 
   /** Tribune's own. It tells nobody more than the attempt would. */
@@ -27,7 +24,7 @@ export class BootstrapController {
   @Serves('PUT /v1/acl/bootstrap')
   async bootstrap(call: Call): Promise<Reply> {
     this.reads.requireEnabled();
-    const body = await call.body(this.options.limits.bodyBytesMax);
+    const body = await call.body();
     const given =
       body.length === 0
         ? bootstrapRequest.zero

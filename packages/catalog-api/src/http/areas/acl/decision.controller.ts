@@ -1,4 +1,4 @@
-import { Controller, Inject } from '@nestjs/common';
+import { Controller } from '@nestjs/common';
 import {
   ACL_KINDS,
   enforce,
@@ -23,9 +23,7 @@ import type { Call } from '../../call';
 import { json, type Reply } from '../../reply';
 import { Serves } from '../../route';
 import { decodeBytes } from '../../decode-body';
-import type { CatalogApiOptions } from '../../../wiring/options';
 import { tenantJson } from '../../tenant-json';
-import { OPTIONS } from '../../../wiring/tokens';
 import { AclReads } from './acl-reads';
 import { decide, permissionNamed, resourceNamed } from './decision';
 import { ownerIn } from './owner';
@@ -47,13 +45,12 @@ export class DecisionController {
     private readonly reads: AclReads,
     private readonly tokens: TokenService,
     private readonly fence: Fence,
-    @Inject(OPTIONS) private readonly options: CatalogApiOptions,
   ) {}
 
   @Serves('POST /v1/internal/acl/authorize')
   async authorize(call: Call): Promise<Reply> {
     this.reads.requireEnabled();
-    const body = await call.body(this.options.limits.bodyBytesMax);
+    const body = await call.body();
     const requests = decodeBytes(call, body, authorizationRequests, true, 'Failed to decode request body: ') ?? [];
     if (requests.length > REQUESTS_MAX)
       throw badRequest(`Refusing to process more than ${REQUESTS_MAX} authorizations at once`);

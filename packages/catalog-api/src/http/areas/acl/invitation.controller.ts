@@ -78,7 +78,7 @@ export class InvitationController {
   async create(call: Call): Promise<Reply> {
     this.acls.requireEnabled();
     await call.caller.require(toWrite.acl());
-    const terms = this.termsOf(call, await call.body(this.options.limits.bodyBytesMax));
+    const terms = this.termsOf(call, await call.body());
     const { pins, valid, ended } = (await this.fence.read(TOPICS, false, (tables) => this.sorted(tables))).value;
     const [pin] = pins;
     if (pin === undefined || this.security === 'plain')

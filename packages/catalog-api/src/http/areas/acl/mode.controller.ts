@@ -1,4 +1,4 @@
-import { Controller, Inject } from '@nestjs/common';
+import { Controller } from '@nestjs/common';
 import { toRead, toWrite } from '@tribune/acl';
 import { aclModeRequest } from '@tribune/http-api';
 import {
@@ -18,10 +18,8 @@ import { needs } from '../../answers/read-access';
 import { Reads } from '../../answers/reads';
 import type { Call } from '../../call';
 import { decodeBytes } from '../../decode-body';
-import type { CatalogApiOptions } from '../../../wiring/options';
 import { json, type Answering, type Reply } from '../../reply';
 import { Serves } from '../../route';
-import { OPTIONS } from '../../../wiring/tokens';
 
 const TOPICS = [{ kind: 'settings' }] as const;
 const READS_ACL = needs(toRead.acl());
@@ -35,7 +33,6 @@ export class ModeController {
     private readonly reads: Reads,
     private readonly fence: Fence,
     private readonly writes: Writes,
-    @Inject(OPTIONS) private readonly options: CatalogApiOptions,
   ) {}
 
   @Serves('GET /v1/acl/mode')
@@ -54,7 +51,7 @@ export class ModeController {
   @Serves('PUT /v1/acl/mode')
   async weaken(call: Call): Promise<Reply> {
     await call.caller.require(toWrite.acl());
-    const body = await call.body(this.options.limits.bodyBytesMax);
+    const body = await call.body();
     const mode = aclModeNamed(decodeBytes(call, body, aclModeRequest, true, 'Request decoding failed: ').Mode);
     if (!mode) throw new HttpError(400, `Mode must be one of ${ACL_MODES.join(', ')}`);
     const { value: row } = await this.fence.read(TOPICS, false, ({ settings }) => settings.get(ACL_MODE_SETTING));

@@ -22,8 +22,7 @@ import { givenIndex } from '../../given-index';
 import { json, type Answering, type Reply } from '../../reply';
 import { Serves } from '../../route';
 import { decodeBytes } from '../../decode-body';
-import type { CatalogApiOptions } from '../../../wiring/options';
-import { OPTIONS, RANDOM } from '../../../wiring/tokens';
+import { RANDOM } from '../../../wiring/tokens';
 import { AclReads, listed } from './acl-reads';
 import { AclWrites } from './acl-writes';
 import { byName } from './by-name';
@@ -38,7 +37,6 @@ export class PolicyController {
     private readonly reads: AclReads,
     private readonly writes: AclWrites,
     @Inject(RANDOM) private readonly random: Random,
-    @Inject(OPTIONS) private readonly options: CatalogApiOptions,
   ) {}
 
   @Serves('GET /v1/acl/policies')
@@ -109,8 +107,7 @@ export class PolicyController {
 
   private async given(call: Call): Promise<typeof givenPolicy.zero> {
     this.reads.requireEnabled();
-    const body = await call.body(this.options.limits.bodyBytesMax);
-    return decodeBytes(call, body, givenPolicy, true, 'Policy decoding failed: ');
+    return decodeBytes(call, await call.body(), givenPolicy, true, 'Policy decoding failed: ');
   }
 
   private async store(call: Call, given: typeof givenPolicy.zero): Promise<Reply> {

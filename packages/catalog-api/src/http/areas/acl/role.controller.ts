@@ -10,8 +10,7 @@ import { givenIndex } from '../../given-index';
 import { json, type Answering, type Reply } from '../../reply';
 import { Serves } from '../../route';
 import { decodeBytes } from '../../decode-body';
-import type { CatalogApiOptions } from '../../../wiring/options';
-import { OPTIONS, RANDOM } from '../../../wiring/tokens';
+import { RANDOM } from '../../../wiring/tokens';
 import { AclReads, listed } from './acl-reads';
 import { AclWrites } from './acl-writes';
 import { byName } from './by-name';
@@ -28,7 +27,6 @@ export class RoleController {
     private readonly reads: AclReads,
     private readonly writes: AclWrites,
     @Inject(RANDOM) private readonly random: Random,
-    @Inject(OPTIONS) private readonly options: CatalogApiOptions,
   ) {}
 
   /** All roles, or those with a policy (`?policy=<id>`). */
@@ -65,8 +63,7 @@ export class RoleController {
   @Serves('PUT /v1/acl/role/{id}')
   async store(call: Call): Promise<Reply> {
     this.reads.requireEnabled();
-    const body = await call.body(this.options.limits.bodyBytesMax);
-    const given = decodeBytes(call, body, givenRole, true, 'Role decoding failed: ');
+    const given = decodeBytes(call, await call.body(), givenRole, true, 'Role decoding failed: ');
     if (given.ID !== '' && given.ID !== call.tail) throw badRequest('Role ID in URL and payload do not match');
     const newId = this.random.uuid();
     const tenant = ownerIn(call, given);

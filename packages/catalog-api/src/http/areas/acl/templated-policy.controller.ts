@@ -1,4 +1,4 @@
-import { Controller, Inject } from '@nestjs/common';
+import { Controller } from '@nestjs/common';
 import {
   syntheticJson,
   syntheticPolicy,
@@ -14,17 +14,12 @@ import type { Call } from '../../call';
 import { json, type Reply } from '../../reply';
 import { Serves } from '../../route';
 import { decodeBytes } from '../../decode-body';
-import type { CatalogApiOptions } from '../../../wiring/options';
-import { OPTIONS } from '../../../wiring/tokens';
 import { AclReads } from './acl-reads';
 
 /** The built-in templates for policies. */
 @Controller()
 export class TemplatedPolicyController {
-  constructor(
-    private readonly reads: AclReads,
-    @Inject(OPTIONS) private readonly options: CatalogApiOptions,
-  ) {}
+  constructor(private readonly reads: AclReads) {}
 
   @Serves('GET /v1/acl/templated-policies')
   async list(call: Call): Promise<Reply> {
@@ -47,8 +42,7 @@ export class TemplatedPolicyController {
     const name = await this.name(call);
     const template = templateNamed(name);
     if (!template) throw badRequest(`templated policy ${quoteGo(name)} does not exist`);
-    const body = await call.body(this.options.limits.bodyBytesMax);
-    const variables = decodeBytes(call, body, templateVariables, true, 'Failed to decode request body: ');
+    const variables = decodeBytes(call, await call.body(), templateVariables, true, 'Failed to decode request body: ');
     const problem = variablesProblem(template, variables);
     if (problem !== undefined) throw badRequest(`validation error for templated policy: ${quoteGo(name)}: ${problem}`);
     const tenant = call.hasTenants ? call.tenant : undefined;

@@ -156,7 +156,7 @@ export class TokenController {
 
   private async given(call: Call): Promise<{ readonly body: Buffer; readonly given: typeof givenToken.zero }> {
     this.reads.requireEnabled();
-    const body = await call.body(this.options.limits.bodyBytesMax);
+    const body = await call.body();
     return { body, given: decodeBytes(call, body, givenToken, true, 'Token decoding failed: ') };
   }
 

@@ -34,7 +34,7 @@ export class CatalogController {
 
   @Serves('PUT /v1/catalog/register')
   async register(call: Call): Promise<Reply> {
-    const body = await call.body(this.options.limits.bodyBytesMax);
+    const body = await call.body();
     const request = decodeBytes(call, body, registerRequest, true, undefined, explained);
     const elsewhere = await this.remote.send(call, request.datacenter, body);
     if (elsewhere) return elsewhere;
@@ -49,7 +49,7 @@ export class CatalogController {
 
   @Serves('PUT /v1/catalog/deregister')
   async deregister(call: Call): Promise<Reply> {
-    const body = await call.body(this.options.limits.bodyBytesMax);
+    const body = await call.body();
     const request = decodeBytes(call, body, deregisterRequest, true, undefined, explained);
     const elsewhere = await this.remote.send(call, request.datacenter, body);
     if (elsewhere) return elsewhere;

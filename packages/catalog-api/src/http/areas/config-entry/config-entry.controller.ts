@@ -31,7 +31,7 @@ export class ConfigEntryController {
 
   @Serves('PUT /v1/config')
   async set(call: Call): Promise<Reply> {
-    const body = await call.body(this.options.limits.bodyBytesMax);
+    const body = await call.body();
     const given = decodeObject(body, 'Request decoding failed: ');
     if ((given as { readonly Kind?: unknown }).Kind === 'exported-services') this.checkExporter(call);
     const tenant = call.hasTenants ? call.tenant : undefined;

@@ -41,7 +41,7 @@ export class DiscoveryChainController {
   @Serves('POST /v1/discovery-chain/{service}')
   async getWithOverrides(call: Call): Promise<Answering> {
     call.requiredTail('Missing chain name');
-    const body = await call.body(this.options.limits.bodyBytesMax);
+    const body = await call.body();
     const overrides = decodeOverrides(decodeObject(body, DECODING));
     if (typeof overrides === 'string') throw badRequest(overrides);
     return this.serve(call, overrides);

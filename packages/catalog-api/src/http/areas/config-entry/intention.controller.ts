@@ -186,7 +186,7 @@ export class IntentionController {
   }
 
   private async body(call: Call, prefix: string, error: typeof badRequest): Promise<Local<Intention>> {
-    const body = await call.body(this.options.limits.bodyBytesMax);
+    const body = await call.body();
     return { ...decodeBytes(call, body, intentionRequest, true, prefix, error), CreatedAt: null, UpdatedAt: null };
   }
 

@@ -5,23 +5,18 @@ import type { Call } from '../../call';
 import { json, type Reply } from '../../reply';
 import { Serves } from '../../route';
 import { decodeBytes } from '../../decode-body';
-import type { CatalogApiOptions } from '../../../wiring/options';
-import { AUTHORITY, OPTIONS } from '../../../wiring/tokens';
+import { AUTHORITY } from '../../../wiring/tokens';
 import { byAuthority } from './authority-error';
 
 /** Makes the certificate authorities of other datacenters part of this one's, so that all services trust each other. */
 @Controller()
 export class IntermediateController {
-  constructor(
-    @Inject(AUTHORITY) private readonly authority: AuthorityApi,
-    @Inject(OPTIONS) private readonly options: CatalogApiOptions,
-  ) {}
+  constructor(@Inject(AUTHORITY) private readonly authority: AuthorityApi) {}
 
   /** Not in Consul. */
   @Serves('PUT /v1/internal/connect/intermediate')
   async sign(call: Call): Promise<Reply> {
-    const body = await call.body(this.options.limits.bodyBytesMax);
-    const given = decodeBytes(call, body, intermediateRequest, true, 'Request decoding failed: ');
+    const given = decodeBytes(call, await call.body(), intermediateRequest, true, 'Request decoding failed: ');
     const request = { datacenter: given.Datacenter, publicKey: given.PublicKey };
     const issued = await byAuthority(() => this.authority.signIntermediate(request, call.caller.token));
     return json({ ClusterID: issued.clusterId, Certificate: issued.certificate });

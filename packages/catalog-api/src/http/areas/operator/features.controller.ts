@@ -1,4 +1,4 @@
-import { Controller, Inject } from '@nestjs/common';
+import { Controller } from '@nestjs/common';
 import { toRead, toWrite } from '@tribune/acl';
 import { featureGateRequest } from '@tribune/http-api';
 import { FEATURE_GATE_SETTING, FEATURE_GATES } from '@tribune/model';
@@ -11,8 +11,6 @@ import { givenIndex } from '../../given-index';
 import { json, type Answering, type Reply } from '../../reply';
 import { Serves } from '../../route';
 import { decodeBytes } from '../../decode-body';
-import type { CatalogApiOptions } from '../../../wiring/options';
-import { OPTIONS } from '../../../wiring/tokens';
 import { featureGateJson } from './feature-gate.json';
 import { FeatureGates, gateNamed, knownRow } from './feature-gates';
 
@@ -26,7 +24,6 @@ export class FeaturesController {
   constructor(
     private readonly reads: Reads,
     private readonly gates: FeatureGates,
-    @Inject(OPTIONS) private readonly options: CatalogApiOptions,
   ) {}
 
   @Serves('GET /v1/operator/features')
@@ -50,7 +47,7 @@ export class FeaturesController {
   @Serves('PUT /v1/operator/feature/{name}')
   async set(call: Call): Promise<Reply> {
     const name = call.requiredTail('feature gate name is required');
-    const body = await call.body(this.options.limits.bodyBytesMax);
+    const body = await call.body();
     const { Enabled: enabled } = decodeBytes(
       call,
       body,

@@ -58,7 +58,7 @@ export class KeyringController {
   }
 
   private async change(call: Call, operation: Change): Promise<Reply> {
-    const body = await call.body(this.options.limits.bodyBytesMax);
+    const body = await call.body();
     const { Key } = decodeBytes(call, body, keyringRequest, true, 'Request decode failed: ');
     const relayFactor = relayFactorOf(call.query);
     if (localOnlyOf(call.query) === true) {

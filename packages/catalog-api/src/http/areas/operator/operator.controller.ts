@@ -12,8 +12,7 @@ import { empty, json, type Answering, type Reply } from '../../reply';
 import { Serves } from '../../route';
 import { decodeBytes } from '../../decode-body';
 import { timeJson } from '../journal/entry.json';
-import type { CatalogApiOptions } from '../../../wiring/options';
-import { OPTIONS, STATE } from '../../../wiring/tokens';
+import { STATE } from '../../../wiring/tokens';
 import { healthJson, isHealthy } from './autopilot-health.json';
 import { stateJson } from './autopilot-state.json';
 import { OperatorService } from './operator.service';
@@ -26,7 +25,6 @@ export class OperatorController {
     private readonly operator: OperatorService,
     private readonly reports: ServerReports,
     @Inject(STATE) private readonly state: StateApi,
-    @Inject(OPTIONS) private readonly options: CatalogApiOptions,
   ) {}
 
   @Serves('GET /v1/operator/raft/configuration')
@@ -97,8 +95,7 @@ export class OperatorController {
 
   @Serves('PUT /v1/operator/autopilot/configuration')
   async setAutopilot(call: Call): Promise<Reply> {
-    const body = await call.body(this.options.limits.bodyBytesMax);
-    const config = decodeBytes(call, body, autopilotRequest, true, 'Error parsing autopilot config: ');
+    const config = decodeBytes(call, await call.body(), autopilotRequest, true, 'Error parsing autopilot config: ');
     const cas = givenIndex(call, 'Error parsing cas value: ');
     await call.caller.require(toWrite.operator());
     return json(await this.operator.setAutopilot(config, cas, call.caller));

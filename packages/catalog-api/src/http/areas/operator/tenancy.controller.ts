@@ -1,14 +1,12 @@
-import { Controller, Inject } from '@nestjs/common';
+import { Controller } from '@nestjs/common';
 import { tenancyRequest } from '@tribune/http-api';
 import { TENANCY } from '@tribune/model';
 import { Fence, Writes } from '@tribune/replica';
 import { hasTenants } from '@tribune/state-store';
 import type { Call } from '../../call';
 import { decodeBytes } from '../../decode-body';
-import type { CatalogApiOptions } from '../../../wiring/options';
 import { json, type Reply } from '../../reply';
 import { Serves } from '../../route';
-import { OPTIONS } from '../../../wiring/tokens';
 
 const TOPICS = [{ kind: 'entries', of: TENANCY.kind }] as const;
 
@@ -18,7 +16,6 @@ export class TenancyController {
   constructor(
     private readonly fence: Fence,
     private readonly writes: Writes,
-    @Inject(OPTIONS) private readonly options: CatalogApiOptions,
   ) {}
 
   @Serves('GET /v1/operator/tenancy')
@@ -29,8 +26,7 @@ export class TenancyController {
 
   @Serves('PUT /v1/operator/tenancy')
   async set(call: Call): Promise<Reply> {
-    const body = await call.body(this.options.limits.bodyBytesMax);
-    const { Enabled } = decodeBytes(call, body, tenancyRequest, true, 'error parsing tenancy setting: ');
+    const { Enabled } = decodeBytes(call, await call.body(), tenancyRequest, true, 'error parsing tenancy setting: ');
     await this.writes.ask(
       Enabled ? { type: 'entry-set', ...TENANCY, value: '{}' } : { type: 'entry-delete', ...TENANCY },
       call.caller,

@@ -1,14 +1,12 @@
-import { Controller, Inject } from '@nestjs/common';
+import { Controller } from '@nestjs/common';
 import { toWrite } from '@tribune/acl';
 import { writeFreezeRequest } from '@tribune/http-api';
 import { areWritesFrozen, WRITE_FREEZE } from '@tribune/model';
 import { Fence, Writes } from '@tribune/replica';
 import type { Call } from '../../call';
 import { decodeBytes } from '../../decode-body';
-import type { CatalogApiOptions } from '../../../wiring/options';
 import { json, type Reply } from '../../reply';
 import { Serves } from '../../route';
-import { OPTIONS } from '../../../wiring/tokens';
 
 /** Stops the datacenter's writes for a rollback to Consul. */
 @Controller()
@@ -16,14 +14,12 @@ export class WriteFreezeController {
   constructor(
     private readonly fence: Fence,
     private readonly writes: Writes,
-    @Inject(OPTIONS) private readonly options: CatalogApiOptions,
   ) {}
 
   @Serves('PUT /v1/operator/write-freeze')
   async set(call: Call): Promise<Reply> {
     await call.caller.require(toWrite.operator());
-    const body = await call.body(this.options.limits.bodyBytesMax);
-    const { Enabled } = decodeBytes(call, body, writeFreezeRequest, true, 'error parsing the freeze: ');
+    const { Enabled } = decodeBytes(call, await call.body(), writeFreezeRequest, true, 'error parsing the freeze: ');
     const { value: wasEnabled } = await this.fence.read([{ kind: 'settings' }], false, areWritesFrozen);
     const store = (): Promise<boolean> =>
       this.writes.ask({ type: 'setting', name: WRITE_FREEZE, value: String(Enabled) }, call.caller);

@@ -14,8 +14,7 @@ import type { Call } from '../../call';
 import { json, type Answering, type Reply } from '../../reply';
 import { Serves } from '../../route';
 import { decodeBytes } from '../../decode-body';
-import type { CatalogApiOptions } from '../../../wiring/options';
-import { CLOCK, OPTIONS } from '../../../wiring/tokens';
+import { CLOCK } from '../../../wiring/tokens';
 import { givenIndex } from '../../given-index';
 import { unmetCondition } from '../../../core/calls/refusals';
 import { changesOf, NOTHING_SET, overrideJson } from './override.json';
@@ -29,7 +28,6 @@ export class OverrideController {
     private readonly writes: Writes,
     private readonly reads: Reads,
     @Inject(CLOCK) private readonly clock: Clock,
-    @Inject(OPTIONS) private readonly options: CatalogApiOptions,
   ) {}
 
   @Serves('PUT /v1/catalog/instance/{node}/{service}')
@@ -70,8 +68,7 @@ export class OverrideController {
   }
 
   private async set(call: Call, subject: Subject): Promise<Reply> {
-    const body = await call.body(this.options.limits.bodyBytesMax);
-    const changes = changesOf(decodeBytes(call, body, overrideRequest, true), this.clock.wallMs());
+    const changes = changesOf(decodeBytes(call, await call.body(), overrideRequest, true), this.clock.wallMs());
     return this.write(call, { type: 'override', ...subject, ...changes });
   }
 

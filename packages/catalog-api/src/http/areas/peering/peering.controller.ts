@@ -189,7 +189,7 @@ export class PeeringController {
 
   private async given<T>(call: Call, type: Type<T>): Promise<T> {
     this.requireEnabled();
-    return decodeBytes(call, await call.body(this.options.limits.bodyBytesMax), type, true, 'Body decoding failed: ');
+    return decodeBytes(call, await call.body(), type, true, 'Body decoding failed: ');
   }
 }
 

@@ -112,7 +112,7 @@ export class PreparedQueryController {
   }
 
   private async definition(call: Call): Promise<PreparedQuery> {
-    const body = await call.body(this.options.limits.bodyBytesMax);
+    const body = await call.body();
     const {
       CreateIndex: _created,
       ModifyIndex: _modified,

@@ -60,8 +60,7 @@ export class KeyReplicationController {
   /** Copies keys once: what `kv_replication` does all the time. */
   @Serves('PUT /v1/internal/replication/kv')
   async copy(call: Call): Promise<Reply> {
-    const body = await call.body(this.options.limits.bodyBytesMax);
-    const given = decodeBytes(call, body, keyRuleRequest, true, 'Request decoding failed: ');
+    const given = decodeBytes(call, await call.body(), keyRuleRequest, true, 'Request decoding failed: ');
     if (!this.options.server) throw serverError('only servers replicate keys: this is a client agent');
     const isElsewhere =
       call.hasTenants && (!isDefaultTenant(call.tenant) || [given.Prefix, given.Destination].some(isQualified));

@@ -8,10 +8,9 @@ import { badRequest } from '@tribune/platform/http-error';
 import { Fence } from '@tribune/replica';
 import type { Call } from '../../call';
 import { decodeBytes } from '../../decode-body';
-import type { CatalogApiOptions } from '../../../wiring/options';
 import { json, type Reply } from '../../reply';
 import { Serves } from '../../route';
-import { LOGGER, OPTIONS, REPLICATION_TOKEN } from '../../../wiring/tokens';
+import { LOGGER, REPLICATION_TOKEN } from '../../../wiring/tokens';
 import { AclReads } from '../acl/acl-reads';
 import { ACL_TOPICS } from '../acl/topics';
 import { Sources } from './sources';
@@ -26,7 +25,6 @@ export class SourceController {
     private readonly primary: PrimaryDatacenter,
     private readonly acl: AclReads,
     private readonly fence: Fence,
-    @Inject(OPTIONS) private readonly options: CatalogApiOptions,
     @Inject(REPLICATION_TOKEN) private readonly replicationToken: () => string,
     @Inject(LOGGER) private readonly logger: Logger,
   ) {}
@@ -35,8 +33,7 @@ export class SourceController {
   @Serves('POST /v1/internal/acl/compare')
   async compare(call: Call): Promise<Reply> {
     this.acl.requireEnabled();
-    const body = await call.body(this.options.limits.bodyBytesMax);
-    const copies = decodeBytes(call, body, fingerprintsRequest, true, 'Request decoding failed: ') ?? [];
+    const copies = decodeBytes(call, await call.body(), fingerprintsRequest, true, 'Request decoding failed: ') ?? [];
     if (copies.length > FINGERPRINTS_MAX)
       throw badRequest(`At most ${FINGERPRINTS_MAX} objects can be compared at once`);
     const { value } = await this.fence.read(TOPICS, false, (tables) => ({

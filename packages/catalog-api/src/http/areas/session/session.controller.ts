@@ -37,7 +37,7 @@ export class SessionController {
 
   @Serves('PUT /v1/session/create')
   async create(call: Call): Promise<Reply> {
-    const body = await call.body(this.options.limits.bodyBytesMax);
+    const body = await call.body();
     if (!call.hasTenants && NAMES_TENANT.test(body.toString('latin1'))) await call.confirmTenancy();
     // The node is by default that of the agent that the client has asked.
     const type =

@@ -1,4 +1,4 @@
-import { Controller, Inject } from '@nestjs/common';
+import { Controller } from '@nestjs/common';
 import {
   ACL_KINDS,
   authMethodNamed,
@@ -21,8 +21,6 @@ import { givenIndex } from '../../../given-index';
 import { json, type Answering, type Reply } from '../../../reply';
 import { Serves } from '../../../route';
 import { decodeBytes } from '../../../decode-body';
-import type { CatalogApiOptions } from '../../../../wiring/options';
-import { OPTIONS } from '../../../../wiring/tokens';
 import { AclReads, listed } from '../acl-reads';
 import { AclWrites } from '../acl-writes';
 import { missing, ownerIn } from '../owner';
@@ -50,7 +48,6 @@ export class AuthMethodController {
     private readonly verifiers: Verifiers,
     private readonly logins: LoginService,
     private readonly primary: PrimaryDatacenter,
-    @Inject(OPTIONS) private readonly options: CatalogApiOptions,
   ) {}
 
   @Serves('GET /v1/acl/auth-methods')
@@ -90,7 +87,7 @@ export class AuthMethodController {
   async store(call: Call): Promise<Reply> {
     this.reads.requireEnabled();
     this.primary.requireTokensHere();
-    const body = await call.body(this.options.limits.bodyBytesMax);
+    const body = await call.body();
     const {
       CreateIndex: _c,
       ModifyIndex: _m,

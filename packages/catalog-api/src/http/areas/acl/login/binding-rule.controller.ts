@@ -24,8 +24,7 @@ import { givenIndex } from '../../../given-index';
 import { json, type Answering, type Reply } from '../../../reply';
 import { Serves } from '../../../route';
 import { decodeBytes } from '../../../decode-body';
-import type { CatalogApiOptions } from '../../../../wiring/options';
-import { OPTIONS, RANDOM } from '../../../../wiring/tokens';
+import { RANDOM } from '../../../../wiring/tokens';
 import { AclReads, listed } from '../acl-reads';
 import { AclWrites } from '../acl-writes';
 import { missing, ownerIn } from '../owner';
@@ -46,7 +45,6 @@ export class BindingRuleController {
     private readonly logins: LoginService,
     private readonly primary: PrimaryDatacenter,
     @Inject(RANDOM) private readonly random: Random,
-    @Inject(OPTIONS) private readonly options: CatalogApiOptions,
   ) {}
 
   /** All rules, or those of a method (`?authmethod=`). */
@@ -89,7 +87,7 @@ export class BindingRuleController {
   async store(call: Call): Promise<Reply> {
     this.reads.requireEnabled();
     this.primary.requireTokensHere();
-    const body = await call.body(this.options.limits.bodyBytesMax);
+    const body = await call.body();
     const {
       CreateIndex: _c,
       ModifyIndex: _m,

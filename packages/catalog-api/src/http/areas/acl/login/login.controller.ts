@@ -1,4 +1,4 @@
-import { Controller, Inject } from '@nestjs/common';
+import { Controller } from '@nestjs/common';
 import type { Owned } from '@tribune/acl';
 import { PrimaryDatacenter } from '@tribune/federation';
 import { callbackRequest, loginRequest, pageRequest, type Type } from '@tribune/http-api';
@@ -9,8 +9,6 @@ import { json, type Reply } from '../../../reply';
 import { chosenTenant, namedTenant } from '../../../request-tenant';
 import { Serves } from '../../../route';
 import { decodeBytes } from '../../../decode-body';
-import type { CatalogApiOptions } from '../../../../wiring/options';
-import { OPTIONS } from '../../../../wiring/tokens';
 import { AclReads } from '../acl-reads';
 import { LoginService } from './login.service';
 
@@ -20,7 +18,6 @@ export class LoginController {
     private readonly reads: AclReads,
     private readonly logins: LoginService,
     private readonly primary: PrimaryDatacenter,
-    @Inject(OPTIONS) private readonly options: CatalogApiOptions,
   ) {}
 
   @Serves('POST /v1/acl/login')
@@ -57,8 +54,7 @@ export class LoginController {
   ): Promise<T & { readonly AuthMethod: StoredName }> {
     this.reads.requireEnabled();
     this.primary.requireTokensHere();
-    const body = await call.body(this.options.limits.bodyBytesMax);
-    const given = decodeBytes(call, body, type, true, 'Failed to decode request body: ');
+    const given = decodeBytes(call, await call.body(), type, true, 'Failed to decode request body: ');
     return { ...given, AuthMethod: call.hasTenants ? methodName(call, given) : call.qualify(given.AuthMethod) };
   }
 }
