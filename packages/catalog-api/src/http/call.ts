@@ -1,7 +1,7 @@
 import type { IncomingHttpHeaders, IncomingMessage, ServerResponse } from 'node:http';
 import { type JsonLayout, type KnownReach } from '@tribune/http-api';
 import { entryKind } from '@tribune/model';
-import { passedBy } from '@tribune/pipeline/forwarding';
+import { CONDITIONS, passedBy } from '@tribune/pipeline/forwarding';
 import {
   answeredHere,
   type Caller,
@@ -294,6 +294,11 @@ export class Call implements Operation<Reply>, Demand {
   /** The agent that the client has asked: this one, or one that passed the request on. */
   get agentNode(): string {
     return this.caller.origin.node;
+  }
+
+  /** Returns whether another agent has passed the request on, and wants the conditions of a query's result. */
+  asksForConditions(ownNode: string): boolean {
+    return this.headers[CONDITIONS] !== undefined && this.agentNode !== ownNode;
   }
 
   /** Of the client. */

@@ -77,7 +77,9 @@ export class Forwarder {
     };
     const replace = fallback && ((result: ServerResult): Promise<boolean> => fallback.insteadOf(result).then(give));
     if (fallback) call.onClose(fallback.onOutage(give));
+    const passesConditions = call.asksForConditions(this.options.nodeName);
     const relayed: RelayedRequest = {
+      passesConditions,
       request,
       response,
       target,
@@ -86,7 +88,7 @@ export class Forwarder {
       headers: [
         ...ofMesh,
         ...(areDefaultKeyLimits(keyLimits) ? [] : Object.entries(keyLimitHeaders(keyLimits)).flat()),
-        ...(call.route === '/v1/query/' && this.collaborators.stored ? [CONDITIONS, '1'] : []),
+        ...(passesConditions || (call.route === '/v1/query/' && this.collaborators.stored) ? [CONDITIONS, '1'] : []),
       ],
       origin: caller.origin,
       token: to === 'server' ? caller.token : tokenAbroad(caller),

@@ -1,4 +1,5 @@
 /** These functions read and update the nodes, instances and checks in the body of a stored response. */
+import { isDeepStrictEqual } from 'node:util';
 import { gunzipSync } from 'node:zlib';
 import { encodeJson, isObject, type JsonLayout } from '@tribune/http-api';
 import { placeOf, type ChangesOf, type RowChange, type ShownRow } from '@tribune/replica';
@@ -81,6 +82,15 @@ function rowsIn(value: unknown, outer?: StoredName): readonly ShownRow[] {
 const placeIn = ({ Failovers, Datacenter, PeerName }: Fields): string | undefined =>
   PeerName ? placeOf('', PeerName as string) : Failovers ? placeOf(Datacenter as string) : undefined;
 
+/** A server translates the addresses in the result of a failover. */
+function hasWanAddress({ Address, Port, TaggedAddresses }: Fields): boolean {
+  const isShown = (one: unknown): boolean => isDeepStrictEqual(one, isObject(one) ? { Address, Port } : Address);
+  const names = Object.entries(isObject(TaggedAddresses) ? TaggedAddresses : {}).flatMap(([name, one]) =>
+    isShown(one) ? name : [],
+  );
+  return names.length > 0 && !names.includes('lan') && !names.includes('lan_ipv4');
+}
+
 /** An instance in the catalog's format includes its node. */
 function rowsOfRecord(record: Readonly<Record<string, unknown>>, outer?: StoredName): readonly ShownRow[] {
   const text = (name: string): string | undefined => (typeof record[name] === 'string' ? record[name] : undefined);
@@ -89,17 +99,18 @@ function rowsOfRecord(record: Readonly<Record<string, unknown>>, outer?: StoredN
   const node = text('Node') ? inPartition(own.partition, text('Node')!) : outer;
   const [createIndex, modifyIndex] = [record['CreateIndex'], record['ModifyIndex']].map((index) => Number(index ?? 0));
   const [checkId, serviceId, serviceName] = [named('CheckID'), named('ServiceID'), named('ServiceName')];
+  const mayBeTranslated = hasWanAddress(record);
   const instance = (prefix: string): ShownRow => ({
     ...{ node, createIndex, modifyIndex, id: named(`${prefix}ID`), address: text(`${prefix}Address`) },
     ...{ port: Number(record[`${prefix}Port`] ?? 0), tags: record[`${prefix}Tags`] as ShownRow['tags'] },
   });
   if (checkId) return [{ node, checkId, serviceId, serviceName, status: text('Status'), createIndex, modifyIndex }];
-  if (text('Service')) return [{ ...instance(''), service: named('Service') }];
+  if (text('Service')) return [{ ...instance(''), service: named('Service'), mayBeTranslated }];
   const address = text('Address');
   return serviceName
     ? [
         { node, address },
         { ...instance('Service'), service: serviceName },
       ]
-    : [{ node, address, createIndex, modifyIndex }];
+    : [{ node, address, createIndex, modifyIndex, mayBeTranslated }];
 }

@@ -1,6 +1,6 @@
 /** These functions convert between HTTP and the stored answers of a client agent. The pipeline decides when one is given. */
 import { CONDITIONS, REVIEWED_BYTES_MAX, type KeptAnswer } from '@tribune/pipeline/forwarding';
-import { encodeJson, parseGoDuration, type JsonLayout } from '@tribune/http-api';
+import { asksForPeer, encodeJson, parseGoDuration, type JsonLayout } from '@tribune/http-api';
 import { keyOf, type Stored } from '@tribune/pipeline';
 import { ownedBuffer } from '@tribune/platform';
 import {
@@ -35,7 +35,6 @@ const HIDE_NOTHING: ReadonlySet<string> = new Set([
   'passing',
 ]);
 const LISTS_ALL = /^\/v1\/(catalog\/(node|node-services|service)|health\/service)\/$/;
-const OF_SUBJECT = /^\/v1\/(?:catalog|health)\/(?:(node|node-services)|service|checks|connect)\/$/;
 /** A body of this length is `null`, or an empty list or map. */
 const EMPTY_BYTES_MAX = 'null\n'.length;
 
@@ -44,9 +43,10 @@ const isDiscovery = ({ isRead, reach, route, tail }: Call): boolean =>
   isRead && (reach.isDiscovery || (route === '/v1/query/' && tail.endsWith('/execute')));
 
 function subjectOf({ route, tail, tenant }: Call): Topic | undefined {
-  const [isOfSubject, isOfNode] = OF_SUBJECT.exec(route) ?? [];
-  if (isOfNode) return { kind: 'node', node: inPartition(tenant.partition, tail) };
-  return isOfSubject ? { kind: 'service', service: qualify(tenant, tail) } : undefined;
+  if (!LISTS_ALL.test(route)) return undefined;
+  return route.endsWith('/service/')
+    ? { kind: 'service', service: qualify(tenant, tail) }
+    : { kind: 'node', node: inPartition(tenant.partition, tail) };
 }
 
 function listingOf(call: Call, place: string | undefined): Question['listing'] {
@@ -61,10 +61,10 @@ function listingOf(call: Call, place: string | undefined): Question['listing'] {
 }
 
 /** The instances of a sameness group can be from any of its members. */
-const placeOfCall = ({ query, isOfThisDatacenter, datacenter }: Call): string | undefined =>
+const placeOfCall = ({ reach, query, isOfThisDatacenter, datacenter }: Call): string | undefined =>
   query.has('sg') || query.has('sameness-group')
     ? undefined
-    : placeOf(isOfThisDatacenter ? '' : datacenter, query.get('peer'));
+    : placeOf(isOfThisDatacenter ? '' : datacenter, asksForPeer(reach, query) ? query.get('peer') : '');
 
 function showsOf(call: Call): Question['shows'] {
   if (call.route === '/v1/catalog/nodes') return 'nodes';

@@ -24,7 +24,7 @@ export function storedCatalog(catalog: CatalogApi, token: () => string, stored: 
       const topic = { kind: 'service', service } as const;
       return source.watch(options, signal, {
         name: JSON.stringify(['watch', service, connect, datacenter]),
-        question: { ...placed(topic, datacenter), listing: connect ? undefined : { topic } },
+        question: { ...placed(topic, datacenter), ...(connect ? { subject: undefined } : { listing: { topic } }) },
         itemsOf: (tables) => serviceHealth(tables, service, { connect }).value,
         open: (from, until) => catalog.watch(service, { ...options, ...from }, until),
         rowsOf,

@@ -60,7 +60,7 @@ const listOf = <Item>(items: Items<Item>): Asked<Revisioned<readonly Item[]>> =>
 });
 
 export function instancesOf({ passingOnly: onlyPassing = false, tags = [] }: InstancesQuery) {
-  const demands = { onlyPassing, tags, ignoredChecks: [], threshold: 0, findsOthers: true };
+  const demands = { onlyPassing, tags, ignoredChecks: [], findsOthers: true };
   return listOf({ ...HEALTHY, conditionsOf: (given) => encodeConditions(demands, given) });
 }
 

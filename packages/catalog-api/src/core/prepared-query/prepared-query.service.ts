@@ -112,13 +112,13 @@ export class PreparedQueryService {
   conditionsOf({ query: { Service: service }, instances }: ExecutedQuery, { limit }: Execution): string {
     const { tables, isPartial } = this.view;
     const name = serviceOf(service);
+    // A partial view need not have the threshold.
+    const mayProtect = isPartial || (name !== undefined && thresholdNamed(tables, name) > 0);
     const demands = {
       onlyPassing: service.OnlyPassing,
       tags: service.Tags ?? [],
       ignoredChecks: service.IgnoreCheckIDs ?? [],
-      threshold: name === undefined ? 0 : thresholdNamed(tables, name),
-      // A partial view need not have the threshold.
-      findsOthers: isPartial || limit > 0 || hasFailover(service) || service.SamenessGroup !== '',
+      findsOthers: mayProtect || limit > 0 || hasFailover(service) || service.SamenessGroup !== '',
     };
     return encodeConditions(demands, instances);
   }

@@ -27,6 +27,8 @@ export interface RelayedRequest {
   readonly sharedKey?: string | undefined;
   /** Servers tell who waits for this, so they must see the clients. @default false */
   readonly hasWatchers?: boolean;
+  /** The client is an agent that has asked for the {@link CONDITIONS}. @default false */
+  readonly passesConditions?: boolean;
   /** The server has begun to answer. */
   readonly answered: (status: number) => void;
   /** There is no answer of a server. Called at most once, and only while nothing has been sent. */
@@ -203,12 +205,13 @@ export class RequestRelay {
     else passOn();
   }
 
-  private giveWhole({ response, answered, rewrite }: RelayedRequest, { head, body }: KeptAnswer): void {
+  private giveWhole(relayed: RelayedRequest, { head, body }: KeptAnswer): void {
+    const { response, answered, rewrite, passesConditions } = relayed;
     const { statusCode = 500 } = head;
     const isRewritten = rewrite !== undefined && statusCode === 200;
     const bytes = isRewritten ? Buffer.from(rewrite(body.toString())) : body;
     answered(statusCode);
-    const headers = passedOn(head.rawHeaders, 'content-length');
+    const headers = passedOn(head.rawHeaders, 'content-length', passesConditions ? CONDITIONS : undefined);
     this.writeHead(response, head, [...headers, 'Content-Length', String(bytes.length)]);
     endBody(response, bytes, this.options.stalledMs);
   }
@@ -265,11 +268,11 @@ const pathFor = (url: string, node: string, locality: Locality | undefined): str
       (_, name: string) => name + (locality ? encodeURIComponent(localityText(locality)) : ''),
     );
 
-function passedOn(raw: readonly string[], except?: string): string[] {
+function passedOn(raw: readonly string[], except?: string, also?: string): string[] {
   const kept: string[] = [];
   for (let place = 0; place < raw.length; place += 2) {
     const name = raw[place]!.toLowerCase();
-    if (!NOT_PASSED_ON.has(name) && name !== except) kept.push(raw[place]!, raw[place + 1]!);
+    if (name === also || (!NOT_PASSED_ON.has(name) && name !== except)) kept.push(raw[place]!, raw[place + 1]!);
   }
   return kept;
 }

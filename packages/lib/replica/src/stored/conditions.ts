@@ -9,9 +9,7 @@ export interface Demands {
   /** A tag behind `!` must be missing. */
   readonly tags: readonly string[];
   readonly ignoredChecks: readonly string[];
-  /** The service's `ProtectionThreshold`, or 0. */
-  readonly threshold: number;
-  /** The query can find instances that these demands do not select, as by a failover. */
+  /** The query can find instances that these demands do not select, as by a failover or a `ProtectionThreshold`. */
   readonly findsOthers: boolean;
 }
 
@@ -24,14 +22,13 @@ const LENGTH_MAX = 2_048;
  */
 export function encodeConditions(demands: Demands, instances: readonly CheckServiceNode[]): string {
   if (instances.length === 0) return '';
-  const { onlyPassing, tags, ignoredChecks, threshold, findsOthers } = demands;
+  const { onlyPassing, tags, ignoredChecks, findsOthers } = demands;
   const shown = new Set(instances.flatMap(({ checks }) => checks.map(({ checkId }) => localName(checkId))));
   const ignored = ignoredChecks.filter((id) => shown.has(id));
   const forbidsTags = tags.some((tag) => tag.startsWith('!'));
-  const isAll = !findsOthers && threshold === 0 && !forbidsTags && ignored.length === ignoredChecks.length;
+  const isAll = !findsOthers && !forbidsTags && ignored.length === ignoredChecks.length;
   const text = new URLSearchParams([
     ['status', onlyPassing ? 'passing' : 'warning'],
-    ['threshold', String(threshold)],
     ...ignored.map((id) => ['ignore', id]),
     ['tags', forbidsTags ? 'fewer' : 'any'],
     ...tags.flatMap((tag) => (tag.startsWith('!') ? [] : [['keep', tag.toLowerCase()]])),
@@ -66,9 +63,7 @@ export class Conditions {
       const { tags } = changeOf(row);
       return !tags || this.allowTags(lowerCased(row.tags ?? []), lowerCased(tags));
     };
-    const tagged = items.filter((rows) => rows.every(hasTags));
-    const well = tagged.filter((rows) => rows.every(isWell));
-    return well.length < Number(this.parameters.get('threshold')) * tagged.length ? tagged : well;
+    return items.filter((rows) => rows.every(hasTags) && rows.every(isWell));
   }
 
   private allowStatus(status: string | undefined): boolean {

@@ -55,7 +55,7 @@ export class NewerAnswers {
       if (question.topics.length > 0 && this.hasNewerRows(question, shown, revision)) return undefined;
       const later = shown.place || question.query ? this.entries.confirmedAfter(confirmedMs, this.prefix) : [];
       const execution = question.query && later.find((one) => one.shown!.query === question.query);
-      if (execution && execution.shown!.place !== shown.place) return undefined;
+      if (execution && originOf(execution.shown!) !== originOf(shown)) return undefined;
       const timeAt = (mark: string): number => this.entries.indexAt(this.prefix + mark);
       // The result of a failover has no index of the place that it comes from.
       const older = { shown, revision: shown.place === question.place ? revision : 0 };
@@ -148,6 +148,9 @@ export class NewerAnswers {
     return this.entries.get(this.prefix + topicKey(topic))?.revision ?? 0;
   }
 }
+
+/** Over DNS, a result does not name its peer. */
+const originOf = ({ place }: Shown): string | undefined => place?.replace(/\/.*/s, '/');
 
 const areNone = ({ values, members }: Contradictions): boolean => values.size + members.size === 0;
 

@@ -16,6 +16,8 @@ export interface ShownRow {
   readonly status?: string | undefined;
   readonly createIndex?: number | undefined;
   readonly modifyIndex?: number | undefined;
+  /** Its address may be the one for the WAN, which cannot be compared with the own address in other answers. */
+  readonly mayBeTranslated?: boolean;
   /** The result of a prepared query has one row with only its service, and with the place that it has failed over to. */
   readonly place?: string | undefined;
 }
@@ -71,7 +73,8 @@ export function shownBy(
     members.set(key, memberOf(row, members.get(key)));
     const value = service ? JSON.stringify([address ?? '', row.port ?? 0, row.tags ?? []]) : checkId ? status : address;
     const name = keyOfValue(row);
-    if (value !== undefined) nodes.set(name, checkId ? [name, value, key] : [name, value]);
+    if (value !== undefined && !(place && row.mayBeTranslated))
+      nodes.set(name, checkId ? [name, value, key] : [name, value]);
   }
   const hasChecks = shows === undefined || shows === 'selection';
   return {

@@ -94,7 +94,7 @@ export class PreparedQueryController {
     const nodes = instances.map((row) => healthJson(row, call.hasTenants));
     const translates = this.options.translatesWanAddresses && datacenter !== this.options.datacenter;
     call.agentHeaders = [CONDITIONS, this.queries.conditionsOf(executed, execution)];
-    const isOfAgent = call.agentNode !== this.options.nodeName && call.header(CONDITIONS) !== undefined;
+    const isOfAgent = call.asksForConditions(this.options.nodeName);
     return {
       index,
       headers: [...(protectionHeaders(instances) ?? []), ...(isOfAgent ? call.agentHeaders : [])],

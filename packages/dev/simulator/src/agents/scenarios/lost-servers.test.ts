@@ -340,7 +340,7 @@ const SELECTIONS = [
   [{ Tags: ['PRIMARY'] }, [CHANGES['lost tag']], 'none'],
   [{ Tags: ['!canary'] }, [register({ Service: { ...PRIMARY, Tags: ['canary'] } })], FAILS],
   [{ Failover: { NearestN: 1 } }, [CHANGES.status], FAILS],
-  [{ threshold: 0.5 }, [CHANGES.status], OLD],
+  [{ threshold: 0.5 }, [CHANGES.status], FAILS],
   [{ threshold: 0.3, hasSpare: true }, [CHANGES.status], SPARE],
   [{ OnlyPassing: true }, [register(check('other', 'warning'))], 'none'],
   [{ Tags: ['canary'] }, [], 'none'],
@@ -444,6 +444,49 @@ test.each(ABROAD)('answers about another datacenter after the change %j, seen by
     },
   ),
 );
+
+test('queries that reach other places keep their results while nothing concerns them', () =>
+  withFederation(
+    { seed: 1, servers: 1, clientAgents: 1, hasTenants: false, settings: { translate_wan_addrs: true } },
+    async ({ primary, secondary, peer, timeline }) => {
+      const json = (cluster, ...request) => cluster.json(cluster.servers[0], ...request);
+      const far = (Tags) => ({
+        Node: 'far',
+        Address: OLD,
+        TaggedAddresses: { wan: NEW },
+        Service: { Service: 'db', Tags },
+      });
+      const Services = [{ Name: 'db', Consumers: [{ Peer: 'dc1' }] }];
+      for (const cluster of [secondary, peer]) await json(cluster, 'PUT /catalog/register', far([]));
+      await json(peer, 'PUT /config', { Kind: 'exported-services', Name: 'default', Services });
+      await json(secondary, 'POST /query', { Name: 'there', Service: { Service: 'db' } });
+      for (const [Name, target] of Object.entries({ wan: { Datacenter: 'dc2' }, peered: { Peer: 'dc9' } }))
+        await json(primary, 'POST /query', { Name, Service: { Service: 'db', Failover: { Targets: [target] } } });
+      await timeline.sleep(3_000);
+      const [agent, token] = [primary.clientAgents[0], TOKENS.application];
+      const ask = async (name) => {
+        if (!name.startsWith('/')) return (await primary.clients.resolve(agent, `${name}.consul`)).addresses.join();
+        const { status, text } = await primary.clients.http(agent, { path: `${name}&stale`, token });
+        return status === 200 ? /"Address": ?"([\d.]+)/.exec(text)?.[1] : status;
+      };
+      const names = [
+        '/query/wan/execute?',
+        '/query/there/execute?dc=dc2',
+        'wan.query',
+        'peered.query',
+        '/query/peered/execute?',
+      ];
+      const answers = () => Array.fromAsync(names, ask);
+      const before = await answers();
+      expect(before).toEqual([NEW, NEW, NEW, expect.stringMatching(/^10/), expect.stringMatching(/^10/)]);
+      await json(secondary, 'PUT /catalog/register', far(['other']));
+      await ask('db.service.dc2');
+      await timeline.sleep(100);
+      primary.servers[0].process.kill();
+      await timeline.sleep(3_000);
+      expect(await answers()).toEqual(before);
+    },
+  ));
 
 test('the agent keeps its answers about another datacenter', () =>
   withFederation(
