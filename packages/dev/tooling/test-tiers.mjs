@@ -12,10 +12,11 @@ export const TIERS = ['quick', 'full'];
 /** The tests in these places start clusters of whole agents. */
 const SLOW_PLACES = [/^acceptance\/.*\.int\.test\.ts$/, /^simulator\/src\/agents\//];
 
-/** These sweeps and searches take minutes of a core each, so with them CI would not end within an hour. */
+/** These sweeps, searches and scenarios take minutes of a core each, so with them CI would not end within an hour. */
 const EXHAUSTIVE = [
   /^acceptance\/test\/matrix\/(changes|large-values|limits|paths)\.int\./,
   /^simulator\/src\/agents\/(.*simulate-\w+|drills\/drills|former-faults|round\/round|scenarios\/components)\.test\./,
+  /^simulator\/src\/agents\/scenarios\/(dns-staleness|grpc-applications|restart-in-outage|two-clusters)\.test\./,
   /^simulator\/src\/(admission-faults|snapshot-faults|faults\/planted-bugs)\./,
 ];
 
