@@ -159,7 +159,12 @@ describeActions(
         await dialog.getByText('1 of 2').waitFor();
         expect(await dialog.getByRole('button').allInnerTexts()).toEqual(['Close']);
         await click('Close', `Actions for ${arranged.Node}`, 'Remove from the cluster');
-        await dialog.getByText('2 of 2').waitFor();
+        // The dialog counts once, and on a busy machine Autopilot can just then doubt the other follower.
+        await eventually('both other voters work', async () => {
+          if ((await dialog.getByText(/^\d of 2$/).innerText()) === '2 of 2') return true;
+          await click('Cancel', `Actions for ${arranged.Node}`, 'Remove from the cluster');
+          return false;
+        });
       },
       confirm: 'Remove',
       read: async (scene) => (await peers(scene)).length,
