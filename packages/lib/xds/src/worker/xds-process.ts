@@ -1,4 +1,5 @@
 import { NO_ACCESS_CONTROL, TokenResolver } from '@tribune/acl';
+import { defaultIntentionOf, isAllowedByDefault, type DefaultIntention } from '@tribune/model';
 import {
   AdminServer,
   eventLoopLag,
@@ -46,6 +47,10 @@ export function createXdsProcess(
     ? new TokenResolver(view, { ...rules, datacenter, isSecondary }, () => systemClock.wallMs())
     : NO_ACCESS_CONTROL;
   const dnsDomains = [flags.domain, flags['alt-domain']].filter((domain) => domain !== '');
+  const defaultIntention = defaultIntentionOf({
+    defaultIntentionPolicy: (flags['default-intention-policy'] as DefaultIntention | '') || undefined,
+    accessControl: rules ?? { defaultPolicy: 'allow' },
+  });
   const grpc = new GrpcServer({ address: flags['grpc-address'], security: security.services }, logSource.child('xds'));
   const serveEnvoy = addProxyServices(
     grpc,
@@ -53,7 +58,7 @@ export function createXdsProcess(
       datacenter,
       dnsDomains,
       dnsRecursors: flags.recursors.split(',').filter((one) => one !== ''),
-      isAllowedByDefault: (flags['default-intention-policy'] || flags['acl-default-policy']) !== 'deny',
+      isAllowedByDefault: isAllowedByDefault(defaultIntention),
     },
     {
       ...ports,
