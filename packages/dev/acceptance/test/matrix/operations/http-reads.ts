@@ -6,7 +6,8 @@ const KEY: readonly Need[] = ['key:read'];
 const SERVICE: readonly Need[] = ['service:read'];
 const INSTANCE: readonly Need[] = ['node:read', 'service:read'];
 const OPERATOR: readonly Need[] = ['operator:read'];
-const FIRST_EVENT = /event: snapshot[^]*\n\n/;
+/** A large snapshot comes in several events, and only the last one has this end. */
+const WHOLE_SNAPSHOT = /event: snapshot[^]*"More":false\}\n\n/;
 const PAIR = 'source=caller&destination=$';
 
 const ENTRIES: readonly (readonly [kind: string, name: string, needs: readonly Need[]])[] = [
@@ -59,13 +60,13 @@ const SAMPLES: Partial<Record<OperationName, readonly Sample[]>> = {
   ],
   'GET /v1/search': [{ query: 'q=0$0&limit=200', needs: [...KEY, ...INSTANCE] }],
   'GET /v1/watch': [
-    { query: 'topic=kv:$', needs: KEY, until: FIRST_EVENT },
+    { query: 'topic=kv:$', needs: KEY, until: WHOLE_SNAPSHOT },
     ...['service:$', 'node:$', 'services'].map((topic) => ({
       query: `topic=${topic}`,
       needs: INSTANCE,
-      until: FIRST_EVENT,
+      until: WHOLE_SNAPSHOT,
     })),
-    { query: 'topic=nodes', needs: ['node:read'], until: FIRST_EVENT },
+    { query: 'topic=nodes', needs: ['node:read'], until: WHOLE_SNAPSHOT },
   ],
   'GET /v1/acl/token/{accessor}': queries('', 'expanded'),
   'GET /v1/acl/explain': queries('resource=key&permission=read'),
