@@ -13,7 +13,7 @@ import {
   type SessionApi,
   type UnlockRequest,
 } from '@tribune/protocol';
-import { session } from '@tribune/state-store';
+import { LOCK_DELAY_NS_MAX, session } from '@tribune/state-store';
 import { DEFAULT_TENANT, inDefaultTenant, localName, partitionScope, type StoredName } from '@tribune/tenancy';
 import type { SessionCall } from '../core/session/session-tenant';
 import type { SessionService } from '../core/session/session.service';
@@ -26,7 +26,7 @@ import type { Forwarding } from './methods';
 const NS_PER_MS = 1e6;
 const TTL_MS = 15_000;
 const LOCK_DELAY_MS = 15_000;
-const LOCK_DELAY_MS_MAX = 60_000;
+const LOCK_DELAY_MS_MAX = LOCK_DELAY_NS_MAX / NS_PER_MS;
 const BEHAVIORS = { RELEASE: 'release', DELETE: 'delete' } as const;
 
 /** Translates one call of `session.v1` for the {@link SessionService}, which also serves HTTP. */

@@ -15,6 +15,7 @@ export {
 export { isKnownCommand } from './commands/command-shape';
 export { readProposal, type Proposal } from './commands/proposal';
 export { changesNode } from './commands/register';
+export { LOCK_DELAY_NS_MAX } from './commands/session';
 export type {
   BatchCommand,
   BatchOperation,

@@ -17,7 +17,7 @@ import { storeEntry } from './kv-set';
 import type { Outcome } from './outcome';
 
 /** Maximum lock delay (Consul: 60 s). */
-const LOCK_DELAY_NS_MAX = 60e9;
+export const LOCK_DELAY_NS_MAX = 60e9;
 
 export function applySessionCreate(txn: Transaction, given: Unindexed<Session>): Outcome {
   const session = withChecksOfTenant(txn, given);
