@@ -5,8 +5,8 @@ import { keyOf, type Stored } from '@tribune/pipeline';
 import { ownedBuffer } from '@tribune/platform';
 import {
   isDiscoveryTopic,
-  PASSING,
   placeOf,
+  queryKey,
   type ChangesOf,
   type Question,
   type ServerResult,
@@ -39,7 +39,7 @@ const LISTS_ALL = /^\/v1\/(catalog\/(node|node-services|service)|health\/service
 const EMPTY_BYTES_MAX = 'null\n'.length;
 
 /** Executing a prepared query counts. */
-const isDiscovery = ({ isRead, reach, route, tail }: Call): boolean =>
+const asksForDiscovery = ({ isRead, reach, route, tail }: Call): boolean =>
   isRead && (reach.isDiscovery || (route === '/v1/query/' && tail.endsWith('/execute')));
 
 function subjectOf({ route, tail, tenant }: Call): Topic | undefined {
@@ -49,14 +49,18 @@ function subjectOf({ route, tail, tenant }: Call): Topic | undefined {
     : { kind: 'node', node: inPartition(tenant.partition, tail) };
 }
 
-function listingOf(call: Call, place: string | undefined): Question['listing'] {
-  const { route, query, topics, caller } = call;
-  if (!LISTS_ALL.test(route) || !(place || topics) || caller.isTenantUnknown) return undefined;
-  if (query.canonical(HIDE_NOTHING) !== '' || (query.has('passing') && !place)) return undefined;
-  const topic = subjectOf(call)!;
+/** Tells which instances the response has, if it is about one service or node. */
+function coverageOf(call: Call, place: string | undefined): Pick<Question, 'subject' | 'listing' | 'isNarrowed'> {
+  const { query, topics, caller } = call;
+  const topic = subjectOf(call);
+  if (!topic) return {};
+  const [isPassing, isFiltered] = [query.has('passing'), query.canonical(HIDE_NOTHING) !== ''];
+  const isListing = !isFiltered && !caller.isTenantUnknown && (place !== undefined || (topics && !isPassing));
+  const part = topic.kind === 'node' ? { namespace: call.tenant.namespace } : { isPassing };
   return {
-    topic,
-    namespace: topic.kind === 'node' ? call.tenant.namespace : query.has('passing') ? PASSING : undefined,
+    subject: place ? topic : undefined,
+    listing: isListing ? { topic, ...part } : undefined,
+    isNarrowed: isPassing || isFiltered,
   };
 }
 
@@ -77,19 +81,17 @@ const executionOf = (
 ): Pick<Question, 'shows' | 'query' | 'revise'> => ({
   shows: 'selection',
   query:
-    Number(query.get('limit')) || query.has('connect')
-      ? undefined
-      : (place ? `${place}/` : '') + tail.slice(0, -'/execute'.length).toLowerCase(),
+    Number(query.get('limit')) || query.has('connect') ? undefined : queryKey(tail.slice(0, -'/execute'.length), place),
   revise: (text, changesOf) => revisedResponse(text, layout, changesOf),
 });
 
 /** Returns undefined for a request that the stored answers do not concern. */
 export function questionOf(call: Call): Question | undefined {
   const { query } = call;
-  const isCached = call.isRead && query.has('cached');
-  if (!isCached && !isDiscovery(call)) return undefined;
+  const [isCached, isDiscovery] = [call.isRead && query.has('cached'), asksForDiscovery(call)];
+  if (!isCached && !isDiscovery) return undefined;
   const acceptsOld = isCached || query.has('stale') || query.has('max_stale');
-  const place = isDiscovery(call) ? placeOfCall(call) : undefined;
+  const place = isDiscovery ? placeOfCall(call) : undefined;
   const maxStaleMs = (parseGoDuration(query.get('max_stale')) || Infinity) / 1e6;
   return {
     secret: call.caller.token,
@@ -99,17 +101,16 @@ export function questionOf(call: Call): Question | undefined {
       'client',
       JSON.stringify([query.canonical(NOT_IN_KEY), acceptsGzip(call.header('accept-encoding'))]),
     ),
-    isDiscovery: isDiscovery(call),
+    isDiscovery,
     topics: (call.reach.isDiscovery && call.topics?.filter(isDiscoveryTopic)) || [],
     place,
-    subject: place ? subjectOf(call) : undefined,
     ageMsMax: acceptsOld ? Math.min(acceptedAgeS(call) * 1000, maxStaleMs) : undefined,
     isCached,
     isBlocking: Number(query.get('index')) > 0 && !call.hasWaited,
-    list: call.path,
+    list: place ? qualify(call.tenant, call.path) : call.path,
     shows: showsOf(call),
-    listing: listingOf(call, place),
-    ...(call.route === '/v1/query/' && isDiscovery(call) && executionOf(call, place)),
+    ...coverageOf(call, place),
+    ...(call.route === '/v1/query/' && isDiscovery && executionOf(call, place)),
     merged: query.has('merge-central-config') ? { connect: call.route.endsWith('/connect/') } : undefined,
   };
 }

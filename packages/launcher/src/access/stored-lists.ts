@@ -4,6 +4,7 @@ import type { InstancesQuery, QueryExecution, QueryResponse, QueryResult, Revisi
 import {
   encodeConditions,
   placeOf,
+  queryKey,
   type ChangesOf,
   type Question,
   type RowChange,
@@ -92,8 +93,8 @@ function rowsOfResult({ service, instances, datacenter, failovers }: QueryResult
   ];
 }
 
-export function resultOfQuery({ query: name, limit, connect, datacenter = '' }: QueryExecution): Asked<QueryResponse> {
-  const query = limit || connect ? undefined : `${datacenter && `${datacenter}/`}${name}`.toLowerCase();
+export function resultOfQuery({ query: name, limit, connect, datacenter }: QueryExecution): Asked<QueryResponse> {
+  const query = limit || connect ? undefined : queryKey(name, datacenter);
   return {
     question: { shows: 'selection', query, revise: reviseQuery },
     shownIn: ({ revision, value, isFiltered }) =>

@@ -14,7 +14,7 @@ export type { GivenResponse } from './stored/stored-answers';
 export type { Recording } from './stored/recordings';
 export { isDiscoveryTopic } from './stored/stored-rows';
 export { encodeConditions } from './stored/conditions';
-export { PASSING, placeOf, type Question } from './stored/question';
+export { placeOf, queryKey, type Question } from './stored/question';
 export type { ChangesOf, RowChange } from './stored/row-changes';
 export type { Recalled } from './stored/recall';
 export type { OutageRule, ServerResult } from './stored/outage-rule';

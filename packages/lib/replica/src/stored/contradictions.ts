@@ -84,6 +84,8 @@ function changedMembers(
   const selected = new Set(
     question.shows === 'selection' ? shown.services.map((one) => localName(one).toLowerCase()) : [],
   );
+  const mayBeSelected = (member: Member): boolean =>
+    question.isNarrowed ? belongsTo(question, member) : selected.has(localName(member[2]));
   // An instance is gone for good if another service has its ID.
   const seenAt = new Map<string, number>();
   for (const newer of answers)
@@ -95,7 +97,7 @@ function changedMembers(
       const isNews = known
         ? failingIndex > Math.max(revision, known[4]) && question.shows === undefined
         : (createIndex > revision && belongsTo(question, member)) ||
-          (failingIndex === 0 && selected.has(localName(service)) && (newer.shown.changedAt ?? 0) > revision);
+          (failingIndex === 0 && mayBeSelected(member) && (newer.shown.changedAt ?? 0) > revision);
       if (isNews && !newer.isMerged) members.add(key);
     }
   const executedAt = (question.query && answers.find((one) => one.shown.query === question.query)?.position) || 0;

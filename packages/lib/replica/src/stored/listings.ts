@@ -24,9 +24,9 @@ export class Listings {
   ) {}
 
   add(listing: Listing): void {
-    const { topic, namespace, place } = listing;
+    const { topic, place } = listing;
     const subject = inPlace(topicKey(topic), place);
-    this.pending.set(listingKey(subject, namespace), listing);
+    this.pending.set(listingKey(subject, listing), listing);
     // The response for any namespace has the node itself.
     if (topic.kind === 'node') this.pending.set(listingKey(subject), listing);
   }

@@ -1,6 +1,6 @@
 /** No revision of this datacenter orders the answers about another one or a peer, so the times of their confirmation do. */
 import type { NewerKnowledge } from './contradictions';
-import { listingKeys, PASSING, listingKey } from './question';
+import { listingKey, listingKeys } from './question';
 import { inPlace, keyOfMember, type Member, type Shown } from './shown';
 import type { StoredEntry } from './stored-entries';
 
@@ -19,7 +19,7 @@ export function knowledgeAbout(
     hasChecks === true && member[3] > 0 && !ailing.has(keyOfMember(member)) && !ailing.has(`${member[0]}\n`);
   const marksOf = (member: Member): readonly string[] => [
     ...listingKeys(member, place),
-    ...(wasPassing(member) ? [listingKey(inPlace(`service/${member[2]}`, place), PASSING)] : []),
+    ...(wasPassing(member) ? [listingKey(inPlace(`service/${member[2]}`, place), { isPassing: true })] : []),
   ];
   return {
     answers: later

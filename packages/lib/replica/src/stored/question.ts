@@ -24,12 +24,14 @@ export interface Question {
   readonly isCached?: boolean;
   /** It waits for a change, so a stored response would make its client repeat it at once. */
   readonly isBlocking?: boolean;
-  /** Which part of the whole catalog it lists, if that is its topic. */
+  /** Its path. That tells which part of the whole catalog it lists, or what it asks another place. */
   readonly list?: string;
+  /** A parameter such as `?passing` can leave out instances, so a change can bring back one that is older than its answer. */
+  readonly isNarrowed?: boolean;
   /** Its answer has less than whole rows: only nodes, only the addresses of instances, or a selection of the healthy ones. */
   readonly shows?: 'nodes' | 'addresses' | 'selection' | undefined;
-  /** It asks for all instances of a service, or for those of one namespace on a node. */
-  readonly listing?: { readonly topic: Topic; readonly namespace?: string } | undefined;
+  /** It asks for all instances of a service or its passing ones, or for those of one namespace on a node. */
+  readonly listing?: ({ readonly topic: Topic } & Part) | undefined;
   /** It executes this prepared query, without a limit. */
   readonly query?: string | undefined;
   /** Brings a response up to date that is of use without some of its instances or nodes. */
@@ -44,20 +46,31 @@ export interface Question {
 export const markKey = (topic: Topic, list = ''): string =>
   `given/${topicKey(topic)}${topic.kind === 'catalog' ? list : ''}`;
 
+/** Returns the key of the index that another place has last reported for a path, or for any path about its subject. */
+export const placeMarkKey = ({ place, subject, list, merged, revise }: Question): string | undefined =>
+  place && list && !revise ? `given/${inPlace(subject && !merged ? topicKey(subject) : list, place)}` : undefined;
+
+/** Returns the name under which the results of a prepared query are compared. */
+export const queryKey = (name: string, place: string | undefined): string =>
+  (place ? `${place}/${name}` : name).toLowerCase();
+
 /** Returns undefined for this datacenter. */
 export const placeOf = (datacenter = '', peer = ''): string | undefined =>
   (peer ? `${datacenter}/${peer}` : datacenter).toLowerCase() || undefined;
 
-/** In the place of a namespace, it stands for the passing instances of a service. */
-export const PASSING = '?passing';
+interface Part {
+  readonly namespace?: string | undefined;
+  readonly isPassing?: boolean;
+}
 
-/** Returns the key of the highest index of a response that had everything of a topic in a namespace, or in all. */
-export const listingKey = (topic: string, namespace = ''): string => `given/listing/${namespace}/${topic}`;
+/** Returns the key of the position of the last response that had everything of a topic, or of a part of it. */
+export const listingKey = (topic: string, { namespace = '', isPassing }: Part = {}): string =>
+  `given/listing/${isPassing ? '?passing' : namespace}/${topic}`;
 
 /** Returns the keys of the listings that would have this member. For another place, they record times. */
 export function listingKeys([node, , service]: Member, place?: string): readonly string[] {
   const [ofNode, ofService] = [`node/${node}`, `service/${service}`];
   const { namespace } = tenantOf((topicOfKey(ofService) as Topic & { kind: 'service' }).service);
-  const key = (topic: string, part?: string): string => listingKey(inPlace(topic, place), part);
-  return service ? [key(ofNode, namespace), key(ofService)] : [key(ofNode)];
+  const key = (topic: string, part?: Part): string => listingKey(inPlace(topic, place), part);
+  return service ? [key(ofNode, { namespace }), key(ofService)] : [key(ofNode)];
 }

@@ -4,7 +4,7 @@ import { topicKey, type ReadTables } from '@tribune/state-store';
 import { isDefaultTenant, type Tenant } from '@tribune/tenancy';
 import type { AgeRule } from '../age-rule';
 import { NewerAnswers } from './newer-answers';
-import { markKey, type Question } from './question';
+import { markKey, placeMarkKey, type Question } from './question';
 import { responseKey, tokenKey, type StoredEntries, type StoredEntry } from './stored-entries';
 
 /** Something that was stored, and that a token may get now. */
@@ -64,8 +64,9 @@ export class Recall {
     const [found] = [this.rows(question, reader), this.response(question, reader)]
       .filter((one) => one !== undefined)
       .sort((a, b) => b.revision - a.revision || b.confirmedMs - a.confirmedMs);
-    const marks = question.topics.map((topic) => markKey(topic, question.list));
-    if (!found || marks.some((key) => this.parts.entries.indexAt(this.prefix + key) > found.revision)) return undefined;
+    const marks = [...question.topics.map((topic) => markKey(topic, question.list)), placeMarkKey(question)];
+    if (!found || marks.some((key) => key && this.parts.entries.indexAt(this.prefix + key) > found.revision))
+      return undefined;
     const value = found.read();
     if (value === undefined) return undefined;
     const nowMs = this.parts.clock.wallMs();

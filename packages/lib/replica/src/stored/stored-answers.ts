@@ -9,7 +9,7 @@ import type { AgeRule } from '../age-rule';
 import { FormerAnswers } from './former-answers';
 import { Outage, type Reconnection } from './outage';
 import { OutageRule, type Store } from './outage-rule';
-import { markKey, type Question } from './question';
+import { markKey, placeMarkKey, type Question } from './question';
 import { Recall, unlessRefused, type Recalled } from './recall';
 import { AnswerRecorder, type RecorderParts } from './recorder';
 import type { RecordedResponse, Recording } from './recordings';
@@ -170,10 +170,13 @@ export class StoredAnswers implements Store {
   }
 
   /** The agent passes on a server's answer with this index, and will give no older one afterwards. */
-  noteGiven({ topics, list }: Question, index: number, isStored: boolean): void {
+  noteGiven(question: Question, index: number, isStored: boolean): void {
     const { entries, parts } = this;
-    for (const topic of topics) {
-      const key = markKey(topic, list);
+    const ofPlace = index > 0 && placeMarkKey(question);
+    // It can also fall, because nothing else tells that the other place has been rebuilt.
+    if (ofPlace && (isStored || entries.get(ofPlace))) entries.put(ofPlace, String(index), parts.clock.wallMs());
+    for (const topic of question.topics) {
+      const key = markKey(topic, question.list);
       if (!entries.get(key) && !isStored && !this.hasRows(topic)) continue;
       // Rows that follow the replica get the same change.
       const given = this.recorder.follows(topic) ? Math.min(index, this.revision) : index;

@@ -445,6 +445,61 @@ test.each(ABROAD)('answers about another datacenter after the change %j, seen by
   ),
 );
 
+const PLACES = { here: '', datacenter: '&dc=dc2', peer: '&peer=dc9' };
+const RECOVERY = { Check: { ...DOWN.Check, Status: 'passing' } };
+const METADATA = { Service: { Service: 'db', Meta: { version: '2' } } };
+
+test.each([
+  // The place, the stored path, the change, who sees it, and the status of the stored path in the outage.
+  ['here', '/health/service/db?passing', RECOVERY, '/health/checks/db?', 500],
+  ['peer', '/health/service/db?passing', RECOVERY, '/catalog/service/db?', 500],
+  ['datacenter', '/health/service/db?passing', RECOVERY, '/health/checks/db?', 500],
+  ['datacenter', '/health/service/db?passing', RECOVERY, 'db.service.dc2', 500],
+  ['datacenter', '/health/service/db?passing', {}, '/health/checks/db?', 200],
+  ['datacenter', '/health/service/db?passing', {}, '/health/service/db?merge-central-config', 200],
+  ['datacenter', '/health/service/db?', METADATA, '/catalog/service/db?tag=none', 500],
+  ['peer', '/health/service/db?', METADATA, '/health/service/db?pretty', 500],
+  ['datacenter', '/catalog/services?', { Service: { Service: 'new' } }, '/catalog/services?pretty', 500],
+])('a stored response (%s, %s) after the change %j, seen by %s', (place, stored, change, witness, expected) =>
+  withFederation(
+    { seed: 1, servers: 1, clientAgents: 1, hasPeer: place === 'peer', hasTenants: false },
+    async ({ primary, secondary, peer, timeline }) => {
+      const [agent, source] = [primary.clientAgents[0], { here: primary, datacenter: secondary, peer }[place]];
+      const write = (line, body) => source.json(source.servers[0], line, body);
+      const put = (Node, body) =>
+        write('PUT /catalog/register', { Node, Address: OLD, Service: { Service: 'db' }, ...body });
+      // This token may not read the sidecar, so the agent stores responses for it, and no rows.
+      const token = '00000000-0000-4000-8000-000000000092';
+      await createToken(primary, 'db', 'service "db" { policy = "read" } node_prefix "" { policy = "read" }', token);
+      const ask = async (path) => {
+        if (!path.startsWith('/')) return primary.clients.resolve(agent, `${path}.consul`);
+        const request = { path: `${path}&stale${PLACES[place]}`, token: place === 'here' ? token : TOKENS.application };
+        return (await primary.clients.http(agent, request)).status;
+      };
+      await put('spare', {
+        Service: { Service: 'db-proxy', Kind: 'connect-proxy', Port: 2, Proxy: { DestinationServiceName: 'db' } },
+      });
+      await put('spare');
+      await put('far', DOWN);
+      const Services = [{ Name: 'db', Consumers: [{ Peer: 'dc1' }] }];
+      if (place === 'peer') await write('PUT /config', { Kind: 'exported-services', Name: 'default', Services });
+      await timeline.sleep(3_000);
+      expect(await ask(stored)).toBe(200);
+      await write('PUT /config', { Kind: 'service-defaults', Name: 'db' });
+      await timeline.sleep(6_000);
+      await agent.stop('SIGQUIT');
+      agent.start();
+      await put('far', change);
+      await timeline.sleep(3_000);
+      await ask(witness);
+      await timeline.sleep(100);
+      primary.servers[0].process.kill();
+      await timeline.sleep(3_000);
+      expect(await ask(stored)).toBe(expected);
+    },
+  ),
+);
+
 test('queries that reach other places keep their results while nothing concerns them', () =>
   withFederation(
     { seed: 1, servers: 1, clientAgents: 1, hasTenants: false, settings: { translate_wan_addrs: true } },
