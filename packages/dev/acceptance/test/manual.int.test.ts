@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { AgentProcess, eventually, ROOT } from '@tribune/testkit';
 import { isInstalled, ManualBlocks, paste } from '../src/manual-blocks';
 
+const MESH_GUIDE = readFileSync(join(ROOT, 'docs/guides/mesh.md'), 'utf8');
 const KEY = 'yJqVBxe12ZfE3z+4QSk8qA2sIfoP2HmbqT3f1pAyyM0=';
 const blocks = new ManualBlocks();
 
@@ -93,8 +94,17 @@ describe('the commands of the manual, on an agent without ACLs', () => {
     ['a query that fails over to a peer', blocks.claim('migrate', 'name_prefix_match'), /"ID":"/],
     ['the settings of the CA', blocks.claim('certificate-authority', 'get-config'), /Configuration updated/],
     ['rate limits', blocks.claim('rate-limiting'), /request-limit\/clients.*service-defaults\/api/s],
+    [
+      'intentions by path',
+      `cat > api-intentions.hcl <<'EOF'\n${/```hcl\n(.*?)```/s.exec(MESH_GUIDE)[1]}EOF\n${without(blocks.claim('mesh', 'api-intentions.hcl'), /curl/)}`,
+      /service-intentions\/api/,
+    ],
     ['intentions for a port', blocks.claim('mesh', 'api:admin'), /service-defaults\/api:admin/],
-    ['an API gateway', without(blocks.claim('mesh', '"api-gateway"'), /connect envoy/), /http-route\/api/],
+    [
+      'an API gateway',
+      without(blocks.claim('mesh', '"api-gateway"'), /connect envoy|admin-bind|curl/),
+      /http-route\/api/,
+    ],
     [
       'a canary',
       `tribune kv put shop/config/db 1\n${without(blocks.claim('keys', '-first='), /kv withdraw/)}tribune kv get shop/config/db`,
@@ -204,7 +214,7 @@ describe('the commands of the manual, on an agent without ACLs', () => {
 
   const sidecars = without(blocks.claim('mesh', 'services register'), /connect envoy|curl|intention/);
   test('the services of the mesh register with their sidecars', async () => {
-    const files = readFileSync(join(ROOT, 'docs/guides/mesh.md'), 'utf8').matchAll(/```json\n(.*?)```/gs);
+    const files = MESH_GUIDE.matchAll(/```json\n(.*?)```/gs);
     for (const name of ['api', 'web']) writeFileSync(join(web.folder, `${name}.json`), files.next().value![1]!);
     paste(web, sidecars);
     expect(await web.http.json('/v1/agent/services')).toHaveProperty(
