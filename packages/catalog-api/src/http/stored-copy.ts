@@ -14,6 +14,7 @@ import {
   type StoredAnswers,
 } from '@tribune/replica';
 import type { Topic } from '@tribune/protocol';
+import { topicKey } from '@tribune/state-store';
 import { inPartition, qualify } from '@tribune/tenancy';
 import { acceptedAgeS } from './cache-control';
 import type { Call } from './call';
@@ -49,18 +50,25 @@ function subjectOf({ route, tail, tenant }: Call): Topic | undefined {
     : { kind: 'node', node: inPartition(tenant.partition, tail) };
 }
 
+/** The index of other responses also rises with what they do not show. A list of services has nothing else to be compared by. */
+function indexNameOf({ path, query, tenant }: Call, subject: Topic | undefined): string | undefined {
+  if (path === '/v1/catalog/services') return qualify(tenant, path + query.canonical(HIDE_NOTHING));
+  return subject?.kind === 'service' && !query.has('merge-central-config') ? topicKey(subject) : undefined;
+}
+
 /** Tells which instances the response has, if it is about one service or node. */
-function coverageOf(call: Call, place: string | undefined): Pick<Question, 'subject' | 'listing' | 'isNarrowed'> {
+function coverageOf(call: Call, place: string | undefined): Pick<Question, 'subject' | 'listing' | 'indexName'> {
   const { query, topics, caller } = call;
   const topic = subjectOf(call);
-  if (!topic) return {};
+  const indexName = place && indexNameOf(call, topic);
+  if (!topic) return { indexName };
   const [isPassing, isFiltered] = [query.has('passing'), query.canonical(HIDE_NOTHING) !== ''];
   const isListing = !isFiltered && !caller.isTenantUnknown && (place !== undefined || (topics && !isPassing));
   const part = topic.kind === 'node' ? { namespace: call.tenant.namespace } : { isPassing };
   return {
-    subject: place ? topic : undefined,
+    subject: place || topics ? topic : undefined,
     listing: isListing ? { topic, ...part } : undefined,
-    isNarrowed: isPassing || isFiltered,
+    indexName,
   };
 }
 
@@ -107,7 +115,7 @@ export function questionOf(call: Call): Question | undefined {
     ageMsMax: acceptsOld ? Math.min(acceptedAgeS(call) * 1000, maxStaleMs) : undefined,
     isCached,
     isBlocking: Number(query.get('index')) > 0 && !call.hasWaited,
-    list: place ? qualify(call.tenant, call.path) : call.path,
+    list: call.path,
     shows: showsOf(call),
     ...coverageOf(call, place),
     ...(call.route === '/v1/query/' && isDiscovery && executionOf(call, place)),

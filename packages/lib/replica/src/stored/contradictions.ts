@@ -39,6 +39,19 @@ export const contradictions = (older: Compared, newer: NewerKnowledge, question:
   members: changedMembers(older, newer, question),
 });
 
+/**
+ * Returns whether a newer answer shows a change of a response's service. That can be one that no comparison finds, such as the recovery
+ * of an instance that `?passing` has left out. An answer about several services does not tell which of them has changed.
+ */
+export function hasServiceChanged({ revision }: Compared, { answers }: NewerKnowledge, { subject }: Question): boolean {
+  if (subject?.kind !== 'service') return false;
+  const isOfService = ({ members = [] }: Shown): boolean => {
+    const services = new Set(members.flatMap(([, , service]) => service || []));
+    return services.size === 1 && services.has(subject.service.toLowerCase());
+  };
+  return answers.some(({ shown }) => (shown.changedAt ?? 0) > revision && isOfService(shown));
+}
+
 function changedValues(shown: Shown, { answers }: NewerKnowledge): ReadonlyMap<string, string> {
   const values = new Map<string, string>();
   const undecided = new Map(shown.nodes.map(([key, value]) => [key, value]));
@@ -84,8 +97,6 @@ function changedMembers(
   const selected = new Set(
     question.shows === 'selection' ? shown.services.map((one) => localName(one).toLowerCase()) : [],
   );
-  const mayBeSelected = (member: Member): boolean =>
-    question.isNarrowed ? belongsTo(question, member) : selected.has(localName(member[2]));
   // An instance is gone for good if another service has its ID.
   const seenAt = new Map<string, number>();
   for (const newer of answers)
@@ -97,7 +108,7 @@ function changedMembers(
       const isNews = known
         ? failingIndex > Math.max(revision, known[4]) && question.shows === undefined
         : (createIndex > revision && belongsTo(question, member)) ||
-          (failingIndex === 0 && mayBeSelected(member) && (newer.shown.changedAt ?? 0) > revision);
+          (failingIndex === 0 && selected.has(localName(service)) && (newer.shown.changedAt ?? 0) > revision);
       if (isNews && !newer.isMerged) members.add(key);
     }
   const executedAt = (question.query && answers.find((one) => one.shown.query === question.query)?.position) || 0;

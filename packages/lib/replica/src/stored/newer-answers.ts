@@ -1,7 +1,7 @@
 import { BoundedMap, declareSize } from '@tribune/platform';
 import type { Topic } from '@tribune/protocol';
 import { nodeServices, serviceIndex, topicKey, type ReadTables } from '@tribune/state-store';
-import { contradictions, type Compared, type Contradictions } from './contradictions';
+import { contradictions, hasServiceChanged, type Contradictions, type NewerKnowledge } from './contradictions';
 import { knowledgeAbout } from './other-places';
 import { listingKeys, type Question } from './question';
 import { changesBy } from './row-changes';
@@ -43,7 +43,8 @@ export class NewerAnswers {
         checkId ? shows === undefined : !service || shows !== 'nodes',
       );
       const revision = Math.min(...topics.map((topic) => this.revisionOf(topic)));
-      return areNone(this.outdatedIn({ shown: shownBy(rows, question), revision }, question, true));
+      const older = { shown: shownBy(rows, question), revision };
+      return areNone(contradictions(older, this.knowledgeSince(revision, true), question));
     };
     return tables && this.remembered(`${shows} ${keyOf(topics)}`, 0, isCurrent) ? tables : undefined;
   }
@@ -59,9 +60,12 @@ export class NewerAnswers {
       const timeAt = (mark: string): number => this.entries.indexAt(this.prefix + mark);
       // The result of a failover has no index of the place that it comes from.
       const older = { shown, revision: shown.place === question.place ? revision : 0 };
-      const outdated = shown.place
-        ? contradictions(older, { ...knowledgeAbout(shown, later, timeAt), since: confirmedMs }, question)
-        : this.outdatedIn(older, question, false);
+      const newer = shown.place
+        ? { ...knowledgeAbout(shown, later, timeAt), since: confirmedMs }
+        : this.knowledgeSince(older.revision, false);
+      // Only HTTP shows every field.
+      if (question.list && hasServiceChanged(older, newer, question)) return undefined;
+      const outdated = contradictions(older, newer, question);
       return areNone(outdated) ? text : question.revise?.(text, changesBy(outdated));
     });
   }
@@ -112,14 +116,14 @@ export class NewerAnswers {
     return this.entries.after(revision, this.prefix).sort(([, a], [, b]) => b.revision! - a.revision!);
   }
 
-  private outdatedIn(older: Compared, question: Question, isRows: boolean): Contradictions {
-    const answers = this.newerThan(older.revision).map(([key, { shown = NOTHING, revision = 0 }]) => ({
+  private knowledgeSince(since: number, isRows: boolean): NewerKnowledge {
+    const answers = this.newerThan(since).map(([key, { shown = NOTHING, revision = 0 }]) => ({
       shown,
       position: revision,
       isMerged: isRows && topicOfKey(key) !== undefined,
     }));
     const listedAt = (member: Member): number => this.listedAt(member, isRows);
-    return contradictions(older, { since: older.revision, answers, listedAt }, question);
+    return { since, answers, listedAt };
   }
 
   /** Newer rows have already removed what they lack from older rows. */

@@ -16,7 +16,7 @@ export interface Question {
   readonly topics: readonly Topic[];
   /** It asks about another datacenter or a peer, which {@link placeOf} names. */
   readonly place?: string | undefined;
-  /** The service or node that it asks about there. */
+  /** The service or node that it asks about. */
   readonly subject?: Topic | undefined;
   /** The caller accepts an old answer up to this age. Without it, the answer is only stored. */
   readonly ageMsMax: number | undefined;
@@ -24,10 +24,10 @@ export interface Question {
   readonly isCached?: boolean;
   /** It waits for a change, so a stored response would make its client repeat it at once. */
   readonly isBlocking?: boolean;
-  /** Its path. That tells which part of the whole catalog it lists, or what it asks another place. */
+  /** Which part of the whole catalog it lists, if that is its topic. */
   readonly list?: string;
-  /** A parameter such as `?passing` can leave out instances, so a change can bring back one that is older than its answer. */
-  readonly isNarrowed?: boolean;
+  /** Another place gives all responses with this name the same index, until what they are made of changes. */
+  readonly indexName?: string | undefined;
   /** Its answer has less than whole rows: only nodes, only the addresses of instances, or a selection of the healthy ones. */
   readonly shows?: 'nodes' | 'addresses' | 'selection' | undefined;
   /** It asks for all instances of a service or its passing ones, or for those of one namespace on a node. */
@@ -46,9 +46,9 @@ export interface Question {
 export const markKey = (topic: Topic, list = ''): string =>
   `given/${topicKey(topic)}${topic.kind === 'catalog' ? list : ''}`;
 
-/** Returns the key of the index that another place has last reported for a path, or for any path about its subject. */
-export const placeMarkKey = ({ place, subject, list, merged, revise }: Question): string | undefined =>
-  place && list && !revise ? `given/${inPlace(subject && !merged ? topicKey(subject) : list, place)}` : undefined;
+/** Returns the key of the index that another place has last reported. No entry with another index is served. */
+export const placeMarkKey = ({ place, indexName }: Question): string | undefined =>
+  indexName && `given/${inPlace(indexName, place)}`;
 
 /** Returns the name under which the results of a prepared query are compared. */
 export const queryKey = (name: string, place: string | undefined): string =>

@@ -64,9 +64,7 @@ export class Recall {
     const [found] = [this.rows(question, reader), this.response(question, reader)]
       .filter((one) => one !== undefined)
       .sort((a, b) => b.revision - a.revision || b.confirmedMs - a.confirmedMs);
-    const marks = [...question.topics.map((topic) => markKey(topic, question.list)), placeMarkKey(question)];
-    if (!found || marks.some((key) => key && this.parts.entries.indexAt(this.prefix + key) > found.revision))
-      return undefined;
+    if (!found || this.hasGivenNewer(question, found.revision)) return undefined;
     const value = found.read();
     if (value === undefined) return undefined;
     const nowMs = this.parts.clock.wallMs();
@@ -89,6 +87,14 @@ export class Recall {
 
   private get(key: string): StoredEntry | undefined {
     return this.parts.entries.get(this.prefix + key);
+  }
+
+  /** The index of another place can also fall, when that has been rebuilt. */
+  private hasGivenNewer(question: Question, revision: number): boolean {
+    const indexAt = (key: string): number => this.parts.entries.indexAt(this.prefix + key);
+    const ofPlace = placeMarkKey(question);
+    if (ofPlace && (indexAt(ofPlace) || revision) !== revision) return true;
+    return question.topics.some((topic) => indexAt(markKey(topic, question.list)) > revision);
   }
 
   private rows(question: Question, { grant, sinceMs }: Reader): Candidate | undefined {

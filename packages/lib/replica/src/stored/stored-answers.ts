@@ -159,7 +159,7 @@ export class StoredAnswers implements Store {
     if (isEmpty && this.former?.peek(question)) return;
     if (!isEmpty) this.former?.end(question);
     // An empty list is the response to every name that a client invents, so in the file it only replaces another response.
-    const isCompared = this.hasDiscovery && (question.topics.length > 0 || question.subject !== undefined);
+    const isCompared = this.hasDiscovery && (question.topics.length > 0 || question.place !== undefined);
     const isVolatile = isEmpty || !(this.rule.isDurable(question) || isCompared);
     this.noteGiven(question, index, !isVolatile);
     if (!encode || (isVolatile && !question.isCached && !this.hasResponse(question))) return;
@@ -173,7 +173,6 @@ export class StoredAnswers implements Store {
   noteGiven(question: Question, index: number, isStored: boolean): void {
     const { entries, parts } = this;
     const ofPlace = index > 0 && placeMarkKey(question);
-    // It can also fall, because nothing else tells that the other place has been rebuilt.
     if (ofPlace && (isStored || entries.get(ofPlace))) entries.put(ofPlace, String(index), parts.clock.wallMs());
     for (const topic of question.topics) {
       const key = markKey(topic, question.list);

@@ -447,6 +447,7 @@ test.each(ABROAD)('answers about another datacenter after the change %j, seen by
 
 const PLACES = { here: '', datacenter: '&dc=dc2', peer: '&peer=dc9' };
 const RECOVERY = { Check: { ...DOWN.Check, Status: 'passing' } };
+const OTHER = { Service: { Service: 'new' } };
 const METADATA = { Service: { Service: 'db', Meta: { version: '2' } } };
 
 test.each([
@@ -459,7 +460,18 @@ test.each([
   ['datacenter', '/health/service/db?passing', {}, '/health/service/db?merge-central-config', 200],
   ['datacenter', '/health/service/db?', METADATA, '/catalog/service/db?tag=none', 500],
   ['peer', '/health/service/db?', METADATA, '/health/service/db?pretty', 500],
-  ['datacenter', '/catalog/services?', { Service: { Service: 'new' } }, '/catalog/services?pretty', 500],
+  ['here', '/health/service/db?passing', OTHER, '/catalog/node/far?', 200],
+  ['datacenter', '/health/service/db?passing', OTHER, '/catalog/node/far?', 200],
+  [
+    'datacenter',
+    '/health/checks/db?',
+    { ...OTHER, Check: { Name: 'new', ServiceID: 'new' } },
+    '/health/checks/db?pretty',
+    200,
+  ],
+  ['datacenter', '/health/services?service=db', OTHER, '/health/services?service=new', 200],
+  ['datacenter', '/health/service/db?', METADATA, '/health/service/db?merge-central-config', 500],
+  ['datacenter', '/catalog/services?', OTHER, '/catalog/services?pretty', 500],
 ])('a stored response (%s, %s) after the change %j, seen by %s', (place, stored, change, witness, expected) =>
   withFederation(
     { seed: 1, servers: 1, clientAgents: 1, hasPeer: place === 'peer', hasTenants: false },
@@ -471,9 +483,9 @@ test.each([
       // This token may not read the sidecar, so the agent stores responses for it, and no rows.
       const token = '00000000-0000-4000-8000-000000000092';
       await createToken(primary, 'db', 'service "db" { policy = "read" } node_prefix "" { policy = "read" }', token);
-      const ask = async (path) => {
+      const ask = async (path, mode = '&stale') => {
         if (!path.startsWith('/')) return primary.clients.resolve(agent, `${path}.consul`);
-        const request = { path: `${path}&stale${PLACES[place]}`, token: place === 'here' ? token : TOKENS.application };
+        const request = { path: path + mode + PLACES[place], token: place === 'here' ? token : TOKENS.application };
         return (await primary.clients.http(agent, request)).status;
       };
       await put('spare', {
@@ -491,7 +503,7 @@ test.each([
       agent.start();
       await put('far', change);
       await timeline.sleep(3_000);
-      await ask(witness);
+      await ask(witness, '');
       await timeline.sleep(100);
       primary.servers[0].process.kill();
       await timeline.sleep(3_000);
