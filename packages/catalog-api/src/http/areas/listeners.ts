@@ -138,7 +138,9 @@ export class Listeners implements OnModuleInit, BeforeApplicationShutdown, OnApp
 
   private forAgents(router: Router): Dispatcher {
     // The agent that forwards a request has applied its own settings, and written its audit log.
-    const options = { ...this.options, responseHeaders: {}, translatesWanAddresses: false };
+    const applied = { responseHeaders: {}, translatesWanAddresses: false };
+    // A copy would miss a reload.
+    const options: CatalogApiOptions = Object.assign(Object.create(this.options), applied);
     const routes = router.only(({ answeredBy, dc }) => answeredBy !== 'agent' || dc);
     return new Dispatcher(routes, options, {
       ...this.dispatcher,
