@@ -9,16 +9,20 @@ import { install, packageNames, root } from './installation.mjs';
 import { runTasks } from './turbo.mjs';
 
 const words = process.argv.slice(2);
-const isWanted = (path) => isUnitTest(path) && (words.length === 0 || words.some((word) => path.includes(word)));
+const isWanted = (name, file) =>
+  isUnitTest(`${basename(name)}/${file}`) &&
+  (words.length === 0 || words.some((word) => `${name}/${file}`.includes(word)));
 
 const packages = packageNames()
   .map((name) => {
     const directory = join(root, 'packages', name);
-    return { directory, files: testsOf(directory).filter((file) => isWanted(`${basename(name)}/${file}`)) };
+    return { name, directory, files: testsOf(directory).filter((file) => isWanted(name, file)) };
   })
   .filter(({ files }) => files.length > 0);
-if (packages.length === 0) {
-  console.error(`No unit test has ${words.join(' or ')} in its path.`);
+const paths = packages.flatMap(({ name, files }) => files.map((file) => `${name}/${file}`));
+const unmatched = words.filter((word) => !paths.some((path) => path.includes(word)));
+if (unmatched.length > 0) {
+  console.error(`No unit test has ${unmatched.join(' or ')} in its path.`);
   process.exit(1);
 }
 
