@@ -54,6 +54,7 @@ test('a port that is taken', async () => {
   first.close();
   expect(listenErrorText(error)).toBe(`listen tcp 127.0.0.1:${port}: bind: address already in use`);
   expect(listenErrorText(new Error('odd'))).toBe('odd');
+  expect(listenErrorText(thrown('EACCES', { syscall: 'open', message: 'open peers.json' }))).toBe('open peers.json');
 });
 
 test('a Unix socket that is taken is named by its path, without the port -1 that Node reports', () => {

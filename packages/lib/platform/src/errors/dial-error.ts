@@ -98,7 +98,7 @@ export const joinHostPort = (host: string, port: number): string =>
 export function listenErrorText(thrown: unknown): string {
   const { code, syscall, address = '', port = -1, network } = thrown as ListenFailure;
   const reason = BIND_TEXTS[code ?? ''];
-  if (syscall === undefined || reason === undefined) return messageOf(thrown);
+  if ((syscall !== 'listen' && syscall !== 'bind') || reason === undefined) return messageOf(thrown);
   if (port < 0) return `listen unix ${address}: bind: ${reason}`;
   return `listen ${network ?? networkOf(syscall)} ${joinHostPort(address, port)}: bind: ${reason}`;
 }
