@@ -25,6 +25,9 @@ test('a cluster refuses writes before its smallest heap is used up, restarts, an
     };
     await Promise.all(Array.from({ length: 16 }, fill));
     expect([isFull, stored.length > 20]).toEqual([true, true]);
+    const isReported = async () =>
+      (await large!.http.json('/v1/operator/raft/servers')).some(({ MemoryFull }) => MemoryFull);
+    expect(await isReported()).toBe(true);
     expect((await small!.http.send('GET', '/v1/internal/ui/nodes')).status).toBe(503);
     expect((await large!.http.send('GET', '/v1/internal/ui/nodes')).status).toBe(200);
     expect((await small!.http.send('GET', '/v1/catalog/nodes')).status).toBe(200);
@@ -35,6 +38,7 @@ test('a cluster refuses writes before its smallest heap is used up, restarts, an
     for (const CheckID of stored) expect((await send('deregister', { CheckID })).status).toBe(200);
     // The servers measure their memory only for a write, so further checks arrive until one is accepted.
     await eventually('a new check', async () => (await register(`c${tried++}`)).status === 200);
+    await eventually('no server reports full memory', async () => !(await isReported()));
     expect(small!.isRunning).toBe(true);
   } finally {
     await cluster.dispose();

@@ -472,6 +472,7 @@ class Server implements RaftServer {
         return core().fence;
       },
       feed: this.replicated.feed,
+      isMemoryFull: () => core().memory.staysFull,
       withholdsState: () => this.withholdsState,
       refuseIfWithheld: () => this.refuseIfWithheld(),
       access: this.requestAccess,

@@ -50,6 +50,7 @@ export class ServerCore {
   readonly router: LeaderRouter;
   readonly gate: LeaderGate;
   readonly proposer: Proposer;
+  readonly memory: MemoryGuard;
   readonly fence: ReadFence;
   readonly foreign: ForeignServers;
   readonly aclMode: AclModeGate;
@@ -102,6 +103,9 @@ export class ServerCore {
     this.gate = new LeaderGate(node);
     const peers = (): readonly string[] => (node.isStarted ? node.status().peers.map(({ id }) => id) : []);
     const level = new ClusterLevel(replicated.machine, members, peers);
+    this.memory = new MemoryGuard(replicated.machine, () =>
+      members.servers().flatMap(({ status, memory }) => (status !== 'left' && memory ? [memory] : [])),
+    );
     this.proposer = new Proposer(this.admissionAt(level), router, clock, metrics);
     this.fence = new ReadFence(node, replicated.machine, router, clock, metrics);
     const control = {
@@ -218,7 +222,7 @@ export class ServerCore {
   }
 
   private admissionAt(level: ClusterLevel): Admission {
-    const { options, collaborators, replicated, access, limits, members, metrics } = this.parts;
+    const { options, collaborators, replicated, access, limits, metrics } = this.parts;
     const fairness = fairnessOf(collaborators);
     fairness.verifyTokensWith(access.tokens);
     return new Admission({
@@ -242,9 +246,7 @@ export class ServerCore {
         grantOf: (token) => access.grantOf(token),
         appliedMs: () => replicated.stampedMs,
       }),
-      memory: new MemoryGuard(replicated.machine, () =>
-        members.servers().flatMap(({ status, memory }) => (status !== 'left' && memory ? [memory] : [])),
-      ),
+      memory: this.memory,
       isOnOneMachine: isLoopback(splitHostPort(options.advertiseAddress)?.host ?? options.advertiseAddress),
       externalNodeMeta: options.externalNodeMeta,
       isHandingOver: () => this.isStopping || this.router.isTransferring,

@@ -52,6 +52,7 @@ export interface StateBindingParts extends ConfirmationParts {
   readonly router: LeaderRouter;
   readonly proposer: Proposer;
   readonly feed: FeedHub;
+  readonly isMemoryFull: () => boolean;
   readonly withholdsState: () => boolean;
   readonly refuseIfWithheld: () => void;
   readonly charge: Charge;
@@ -250,9 +251,9 @@ export class StateBinding implements StateApi {
   }
 
   async stats(): Promise<Readonly<Record<string, Readonly<Record<string, string>>>>> {
-    const { node, access, withholdsState, datacenters } = this.parts;
+    const { node, access, withholdsState, isMemoryFull, datacenters } = this.parts;
     const facts = { aclMode: access.mode, datacenters: await datacenters(), latency: node.latency() };
-    return serverStats(node.status(), { ...facts, withholdsState: withholdsState() });
+    return serverStats(node.status(), { ...facts, withholdsState: withholdsState(), isMemoryFull: isMemoryFull() });
   }
 
   /** Undefined when this server does not lead. */

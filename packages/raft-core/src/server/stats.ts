@@ -14,14 +14,15 @@ export interface ServerFacts {
   readonly aclMode: AclMode;
   /** No other server has confirmed that mode yet. */
   readonly withholdsState: boolean;
+  readonly isMemoryFull: boolean;
   readonly datacenters: number;
   readonly latency: WriteLatency;
 }
 
-/** The groups `raft` and `consul` of `consul info`, `acl`, `disk` and `latency`. Protocol versions are those of Consul. */
+/** The groups `raft` and `consul` of `consul info`, `acl`, `disk`, `latency` and `memory`. Protocol versions are those of Consul. */
 export function serverStats(
   status: NodeStatus,
-  { aclMode, withholdsState, datacenters, latency }: ServerFacts,
+  { aclMode, withholdsState, isMemoryFull, datacenters, latency }: ServerFacts,
 ): Readonly<Record<string, Readonly<Record<string, string>>>> {
   const { role, peers, lastContactMs, disk } = status;
   const servers = peers.map(
@@ -47,6 +48,7 @@ export function serverStats(
       ...milliseconds('commit_p99_ms', latency.commitSeconds),
       ...milliseconds('persist_p99_ms', latency.persistSeconds),
     },
+    ...(isMemoryFull && { memory: { full: 'true' } }),
     raft: {
       applied_index: String(status.appliedIndex),
       commit_index: String(status.commitIndex),

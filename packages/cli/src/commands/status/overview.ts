@@ -22,6 +22,7 @@ export interface Server {
   readonly Version: string | undefined;
   readonly DiskFreeBytes: number | undefined;
   readonly DiskRequiredBytes: number | undefined;
+  readonly MemoryFull: boolean | undefined;
 }
 
 export interface Certificate {
@@ -63,6 +64,7 @@ function serversIn({ autopilot, disks }: Readings): readonly Server[] | undefine
       Version: TribuneVersion,
       DiskFreeBytes: report?.DiskFreeBytes,
       DiskRequiredBytes: report?.DiskRequiredBytes,
+      MemoryFull: report?.MemoryFull,
     };
   });
   return servers.sort((a, b) => Number(a.Node > b.Node) - Number(a.Node < b.Node));

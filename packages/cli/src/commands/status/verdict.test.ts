@@ -49,6 +49,10 @@ test.each([
     'The disk of b is nearly full: 1.5KB are free, and writes need 1KB.',
     (r) => (r.disks.value[1].DiskFreeBytes = 1_536),
   ],
+  [
+    "The server b refuses new data, because the servers' memory is nearly full.",
+    (r) => (r.disks.value[1].MemoryFull = true),
+  ],
   ['The disk of b is full: 0 are free, and writes need 1KB.', (r) => (r.disks.value[1].DiskFreeBytes = 0)],
   [
     'The cert_file of client expires in 13 days.',

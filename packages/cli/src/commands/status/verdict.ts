@@ -64,12 +64,14 @@ function serverProblems({
   Responds,
   DiskFreeBytes = Infinity,
   DiskRequiredBytes = 0,
+  MemoryFull,
 }: Server): string[] {
   if (Responds === false) return [`The server ${Node} does not respond.`];
   const [free, required] = [DiskFreeBytes, DiskRequiredBytes];
   const space = (): string => `${readableBytes(free)} are free, and writes need ${readableBytes(required)}`;
   return [
     ...(Healthy === false ? [`The server ${Node} is not healthy.`] : []),
+    ...(MemoryFull ? [`The server ${Node} refuses new data, because the servers' memory is nearly full.`] : []),
     ...(free < 2 * required ? [`The disk of ${Node} is ${free < required ? '' : 'nearly '}full: ${space()}.`] : []),
   ];
 }

@@ -52,6 +52,11 @@ export class MemoryGuard {
       restore.hasSecondState && !wasFull ? restore.exceeds(BESIDE_RESTORE_MAX) : this.memory.isFull);
   }
 
+  /** A write has found the memory full, and it still is. Otherwise nothing is measured, which could cost a garbage collection. */
+  get staysFull(): boolean {
+    return this.wasFull && this.isFull;
+  }
+
   get isFullForRestore(): boolean {
     return this.restore.exceeds(RESTORE_MAX);
   }

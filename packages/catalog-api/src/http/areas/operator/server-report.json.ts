@@ -2,7 +2,7 @@ import type { ServerReport } from './server-reports';
 
 /** One server of `/v1/operator/raft/servers`. Members that the server did not tell are missing. */
 export function serverReportJson({ server, stats }: ServerReport): Record<string, unknown> {
-  const { raft = {}, disk = {}, latency = {} } = stats ?? {};
+  const { raft = {}, disk = {}, latency = {}, memory = {} } = stats ?? {};
   return {
     ID: server.id,
     Node: server.node,
@@ -10,6 +10,7 @@ export function serverReportJson({ server, stats }: ServerReport): Record<string
     Leader: server.leader,
     Voter: server.voter,
     Answered: stats !== undefined,
+    ...(memory.full === 'true' && { MemoryFull: true }),
     ...numbers({
       Term: raft.term,
       LastIndex: raft.last_log_index,
