@@ -94,7 +94,7 @@ describeClient('the programs of the gRPC guide', ['go'], () => {
     if (place === 'client agent')
       Object.assign(bootstrap.xds_servers[0], { server_uri: agent, channel_creds: [{ type: 'insecure' }] });
     writeFileSync(join(cwd, 'xds.json'), JSON.stringify(bootstrap));
-    writeFileSync(join(cwd, 'consul-agent-ca.pem'), cluster.leader.tls.ca);
+    writeFileSync(join(cwd, 'ca.pem'), cluster.leader.tls.ca);
     const lines = adapted(block('ini', place === 'servers' ? 1 : 0))
       .trim()
       .split('\n');
