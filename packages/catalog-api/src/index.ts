@@ -18,6 +18,8 @@ export { introTokens, type CheckIntroToken, type IntroTokenSettings } from './ht
 export type { BootstrapReset, DnsRules, PeeringAddress } from './wiring/options';
 export { isEventFor } from './http/areas/event/event-filter';
 export { compileFilter } from './core/queries/filter/filter';
+export { keyProblem } from './core/kv/key-rules';
+export { hasFailover } from './core/prepared-query/failover';
 export { unusableObjects } from './http/areas/snapshot/unusable-objects';
 export { instanceFilter } from './http/areas/health/instance-filter';
 export type { PublicApi } from './grpc/grpc.module';

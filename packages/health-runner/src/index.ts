@@ -5,3 +5,4 @@
 export type { ViewOfToken } from './checks/alias/token-views';
 export { createHealthRunner, HealthRunner, mistakesInFiles } from './health-runner';
 export type { HealthRunnerOptions } from './options';
+export { registeredChecks } from './persistence/registered-checks';

@@ -32,13 +32,16 @@ test("the pages use the field's terms, which readers search for", () => {
   expect(found).toEqual([]);
 });
 
-test('only the upgrade guide speaks of earlier releases', () => {
+test('only the pages on upgrades speak of earlier releases', () => {
   const releases = read('../CHANGELOG.md').match(/(?<=^## \[)[\d.]+/gm)!;
   // The next versions count, too, or the commit that releases one would be the first to fail.
   const [major, minor, patch] = releases[0].split('.').map(Number);
   const versions = [...releases, `${major}.${minor}.${patch + 1}`, `${major}.${minor + 1}.0`];
   const mention = new RegExp(`(?<![\\d.])(${versions.join('|').replaceAll('.', '\\.')})(?!\\.?\\d)`);
-  expect(written.filter((path) => mention.test(read(path)))).toEqual(['guides/upgrade.md']);
+  expect(written.filter((path) => mention.test(read(path))).sort()).toEqual([
+    'guides/upgrade.md',
+    'reference/older-releases.md',
+  ]);
 });
 
 test('the changelog gives a release three lines and at most fifteen items, or only one line', () => {

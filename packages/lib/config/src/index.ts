@@ -8,7 +8,7 @@ export { debugConfigOf } from './debug-config';
 export { discoveryFindings, isDiscoveryQuery, shownEntry } from './discovery-query';
 export { gossipTags } from './gossip-tags';
 export { grpcPortsOf } from './grpc-ports';
-export { loadConfig, logSettingsOf } from './load-config';
+export { loadConfig, logSettingsOf, sourcesOfKeys } from './load-config';
 export { agentManual, type Manual } from './load/agent-manual';
 export { findFiles } from './load/find-files';
 export { parseFlags, type Flags } from './load/flags';
@@ -23,7 +23,7 @@ export { agentFields, leavesOf, valueAt, type DecodedAgent, type PathedLeaf } fr
 export type { AnyLeaf } from './schema/field';
 export { isRepeated, PIECES, type PieceName } from './schema/pieces';
 export { ConfigError, problemLine } from './schema/problem';
-export { snapshotAgentProblems, snapshotAgentSettings, snapshotRecipients } from './snapshot-agent';
+export { bucketsOf, snapshotAgentProblems, snapshotAgentSettings, snapshotRecipients } from './snapshot-agent';
 export { expandAddress } from './sockaddr/expand-address';
 export { systemInterfaces } from './sockaddr/interfaces';
 export { taggedAddressesOf } from './tagged-addresses';

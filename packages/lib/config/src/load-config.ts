@@ -6,7 +6,7 @@ import { withLines } from './load/line-numbers';
 import { withOrigin, type Layer } from './load/origin';
 import { readSource, type Source, type SourceFormat } from './load/read-source';
 import { withPresentAclKeys } from './schema/access-control';
-import { agentFields, type GivenAgent, retiredKeys, unsupportedWarnings } from './schema/agent-fields';
+import { agentFields, type GivenAgent, retiredKeys, unsupportedWarnings, valueAt } from './schema/agent-fields';
 import { combine, complete } from './schema/combine';
 import { decode } from './schema/decode';
 import { ConfigError, type Problem } from './schema/problem';
@@ -47,6 +47,15 @@ export function loadConfig(flags: Flags, machine: Machine = systemMachine(), rec
 /** Returns the log settings of a configuration that may be invalid, as far as they can be read. */
 export const logSettingsOf = (flags: Flags): AgentConfig['log'] =>
   buildLog(complete(combined(readLayers(flags).layers), agentFields));
+
+/** Returns a function that names the files and fragments that set a key, such as `connect.ca_config`. */
+export function sourcesOfKeys(flags: Flags): (key: string) => readonly string[] {
+  const { fromFiles, fragments } = readLayers(flags);
+  return (key) =>
+    [...fromFiles, ...fragments]
+      .filter(({ given }) => valueAt(given, key.split('.')) !== undefined)
+      .map(({ source }) => source.name);
+}
 
 interface Reading {
   readonly files: ReturnType<typeof findFiles>;

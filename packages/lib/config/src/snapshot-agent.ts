@@ -77,6 +77,12 @@ function recipientProblems(block: unknown): readonly SnapshotAgentProblem[] {
 /** These settings each choose a store. */
 const STORES = ['aws_storage.s3_bucket', 'azure_blob_storage.container_name', 'google_storage.bucket'];
 
+/** Returns the names of the buckets or containers that the block saves to. */
+export function bucketsOf(block: unknown): readonly string[] {
+  const settings = snapshotAgentSettings(block);
+  return STORES.flatMap((place) => settings.get(place) || []);
+}
+
 function storeProblems(settings: ReadonlyMap<string, string>): readonly SnapshotAgentProblem[] {
   const [first, second] = STORES.filter((place) => settings.get(place));
   const problem = (message: string): readonly SnapshotAgentProblem[] => [

@@ -381,4 +381,4 @@ export {
 export { defaultIntentionOf, isAllowedByDefault, type DefaultIntention } from './default-intention';
 export { embeddedCheckIds, maintainedInstance, sidecarCheckIds, sidecarIdOf } from './check-ids';
 export { RECORD_SEAL, sealDigest, SEALS_REQUIRED } from './record-seal';
-export { sharedTags } from './shared-tags';
+export { COPIED_TAG_BYTES_MAX, sharedTags } from './shared-tags';

@@ -1,5 +1,8 @@
 import { WeakCache } from '@tribune/platform';
 
+/** The copies of one instance's tags in its checks may have this size, and so may those that one write adds. */
+export const COPIED_TAG_BYTES_MAX = 4 << 20;
+
 /** Fewer tags cost less than the check that has them. */
 const TAGS_MIN = 32;
 

@@ -3,7 +3,8 @@ import { linesOf } from '../../output/printable';
 import { command } from '../command';
 import { stateOfCluster } from '../migrate/datacenter-state';
 import { section } from '../migrate/section';
-import { CHANGES, type Change, type Inspected } from './changes';
+import type { Change, Inspected } from './change';
+import { CHANGES } from './changes';
 import { inspectRunning } from './running';
 
 const HAS_CHANGES = 2;
@@ -20,8 +21,9 @@ export const upgradeCheck = command({
 
     $ tribune upgrade check /etc/tribune.d -client=0.0.0.0
 
-  Returns 0 if it finds no change, 2 if it finds one, and 1 after an error. The
-  notes are about what it cannot see, such as the requests of your programs.`,
+  Returns 0 if it finds no change, 2 if it finds one, and 1 after an error. Its
+  notes name what changes only if you rely on it. It cannot see your programs,
+  scripts and other systems, so also read the steps of the upgrade guide.`,
   api: 'server',
   flags: {},
   async run({ args, terminal, client }) {

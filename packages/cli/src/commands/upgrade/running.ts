@@ -7,6 +7,8 @@ import { withContext } from '../../errors/command-error';
 export interface Running {
   /** The members of both gossip pools that have not left. */
   readonly members: readonly RunningMember[];
+  /** The datacenters that its servers know, including their own. */
+  readonly datacenters: readonly string[];
   /** Each component, such as `gossip of server-1`, whose own volume may hold state that its owner lacks. */
   readonly needingVolumes: readonly string[];
 }
@@ -29,8 +31,9 @@ export const inspectRunning = (client: HttpClient): Promise<Running> =>
     const { Config } = await client.ask('GET /v1/agent/self');
     const wan = Config.Server ? await membersOf(client, 'wan') : [];
     const members = [...lan, ...wan.filter(({ tags }) => tags.dc !== Config.Datacenter)];
+    const datacenters = await client.ask('GET /v1/catalog/datacenters');
     // Older servers are reported for their version, and may not know their components.
-    return { members, needingVolumes: await componentsNeedingVolumes(client).catch(unlessUnknown) };
+    return { members, datacenters, needingVolumes: await componentsNeedingVolumes(client).catch(unlessUnknown) };
   });
 
 async function membersOf(client: HttpClient, pool: RunningMember['pool']): Promise<readonly RunningMember[]> {

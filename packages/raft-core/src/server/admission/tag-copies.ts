@@ -2,13 +2,10 @@
  * Each check repeats the tags of its instance. In memory they share one list, but every response, feed and snapshot has all the
  * copies, so a short registration could make all of those huge.
  */
-import type { HealthCheck, ServiceInstance } from '@tribune/model';
+import { COPIED_TAG_BYTES_MAX, type HealthCheck, type ServiceInstance } from '@tribune/model';
 import { bytesOf, type Command, type ReadTables } from '@tribune/state-store';
 import { localName, type StoredName } from '@tribune/tenancy';
 import { invalid, type Finding, type Write } from './write';
-
-/** The copies of one instance may have this size, and so may those that one write adds. */
-const COPIED_BYTES_MAX = 4 << 20;
 
 type Check = Pick<HealthCheck, 'node' | 'checkId' | 'serviceId'>;
 type Tagged = Pick<ServiceInstance, 'node' | 'id' | 'tags'>;
@@ -31,10 +28,10 @@ export function tagCopiesRefusal(write: Write, tables: ReadTables): Finding {
     if (tagBytes === 0 || (newChecks === 0 && tagBytes <= storedBytes)) continue;
     const checks = tables.checks.ofInstance(node, id).length + newChecks;
     added += newChecks * tagBytes;
-    if (Math.max(added, checks * tagBytes) > COPIED_BYTES_MAX)
+    if (Math.max(added, checks * tagBytes) > COPIED_TAG_BYTES_MAX)
       return invalid(
         `too many tags and checks: each check repeats the tags of its instance, and with ${JSON.stringify(localName(id))} ` +
-          `these copies exceed ${COPIED_BYTES_MAX} bytes`,
+          `these copies exceed ${COPIED_TAG_BYTES_MAX} bytes`,
       );
   }
   return undefined;
