@@ -25,13 +25,25 @@ function usageFirst(reads: readonly Request[]): readonly Request[] {
   return [...new Set([...ofUsage, ...reads])];
 }
 
+/** The upgrade stores these two records, which count for the default namespace. The second has a hash. */
+const NEW_RECORDS = ['acl-mode', '{"mode":"deny"}', 'initial-management-used', JSON.stringify(['x'.repeat(43)])];
+
+const withNewRecords = (seen: Observations): Observations =>
+  JSON.parse(JSON.stringify(seen), (_, value) =>
+    value?.Usage && value.Name === 'default' && value.Partition === 'default'
+      ? { ...value, Usage: { ...value.Usage, Bytes: value.Usage.Bytes + NEW_RECORDS.join('').length } }
+      : value,
+  );
+
 const agents: AgentProcess[] = [];
 afterEach(() => Promise.all(agents.splice(0).map((agent) => agent.dispose())));
 
 /** Returns the agent that is observed: a single server for odd seeds, and otherwise its client agent. */
 async function createAgents(seed: number, random: Random): Promise<AgentProcess> {
   const tokens = { initial_management: MANAGEMENT_TOKEN, default: MANAGEMENT_TOKEN };
-  const shared = { acl: { enabled: true, default_policy: 'deny', tokens }, connect: { enabled: true } };
+  // The upgrade step for an agent that must not write its tokens.
+  const acl = { enabled: true, default_policy: 'deny', enable_token_persistence: false, tokens };
+  const shared = { acl, connect: { enabled: true } };
   const generated = settingsFrom(random);
   const observed = {
     ...generated,
@@ -111,7 +123,7 @@ test.each(SEEDS)(
     await stopAll();
     for (const { dataFolder } of agents) cpSync(dataFolder, `${dataFolder}.saved`, { recursive: true });
 
-    const before = await observeWith(PREVIOUS, requests);
+    const before = withNewRecords(await observeWith(PREVIOUS, requests));
     expect(differences(before, await observeWith(NEXT, requests))).toEqual([]);
     expect(reads.length).toBeGreaterThan(100);
   },
