@@ -33,7 +33,7 @@ export const DISCOVERY_FAULTS: Readonly<Record<string, FormerFault>> = {
     ...{ isDiscovery, incidents: ['outage'], seconds: 110, shows: /^outageAnswers: .* goes back/ },
     edits: [
       [RECALL, 'b.revision - a.revision || b.confirmedMs - a.confirmedMs', '0'],
-      [RECALL, 'marks.some(', 'false && marks.some('],
+      [RECALL, 'hasGivenNewer(question, revision) {', 'hasGivenNewer(question, revision) { return false;'],
     ],
   },
   'late-sync': {
