@@ -102,7 +102,9 @@ export async function checkLargeStreams(world: World, http: HttpConnections): Pr
         let message = await call.next();
         const rest = async (): Promise<string> => {
           while (message && !JSON.stringify(message).includes(LAST)) message = await call.next();
-          return call.finish().body;
+          const { status, body } = call.finish();
+          if (status !== 200) throw new Error(`${nameOf(path, operation)}: ${body}`);
+          return body;
         };
         return { path, operation, rest };
       }),
