@@ -134,9 +134,11 @@ describe('an event stream', () => {
   it('tells the drain of an instance from a failure in the row of its node', async () => {
     await register('n8', 'web-8', 'passing');
     await ask('PUT /v1/catalog/instance/n8/web-8', { Drain: true });
-    // A stream begins with the agent's own view, and this read waits until that has the write.
-    await ask('GET /v1/health/node/n8');
-    const { Rows } = (await (await open(harness, 'topic=nodes')).next())!.data as Changes;
+    // The shared summary can still be behind, and then the drain follows as a change.
+    const reader = await open(harness, 'topic=nodes');
+    let { Rows } = (await reader.next())!.data as Changes;
+    while (!Rows.some(({ ChecksCritical, Node }) => Node === 'n8' && ChecksCritical))
+      Rows = changesOf(await reader.next())?.flatMap((one) => one.Rows) ?? [];
     expect(Rows).toContainEqual(expect.objectContaining({ Node: 'n8', ChecksCritical: 1, ChecksOfOverrides: 1 }));
     await ask('PUT /v1/catalog/deregister', { Node: 'n8' });
   });
