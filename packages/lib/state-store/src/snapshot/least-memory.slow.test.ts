@@ -27,20 +27,27 @@ function backupOf(registration) {
   return Array.from(state.machine.snapshot().chunks(), (chunk) => Buffer.from(chunk));
 }
 
+async function restoredBytes(chunks) {
+  const empty = harness();
+  kept.push(chunks, empty);
+  const before = await usedBytes();
+  empty.apply({ type: 'restore-begin', id: 'r' });
+  chunks.forEach((rows, sequence) => empty.apply({ type: 'restore-chunk', id: 'r', sequence, rows }));
+  expect(empty.machine.restoring?.chunks).toBe(chunks.length);
+  return (await usedBytes()) - before;
+}
+
 test.each([
   ['nodes', (at) => ({ node: aNode({ node: `n${at}` }) })],
   ['instances', (at) => ({ service: aService({ id: `s${at}` }) })],
   ['checks', (at) => ({ checks: [aCheck({ node: 'n', checkId: `c${at}` })] })],
 ])('the estimate for %s is more than half of their real size, and never above it', async (_, registration) => {
-  const [chunks, needs, empty] = [backupOf(registration), new LeastMemory(), harness()];
-  for (const chunk of chunks) needs.add(viewDeltas(chunk), empty.machine.view.tables);
-  kept.push(chunks, empty);
-  const before = await usedBytes();
-  empty.apply({ type: 'restore-begin', id: 'r' });
-  chunks.forEach((rows, sequence) => empty.apply({ type: 'restore-chunk', id: 'r', sequence, rows }));
-  const share = needs.heapBytes / ((await usedBytes()) - before);
-  expect([empty.machine.restoring?.chunks, share > 0.5 && share < 1 ? 'within' : share]).toEqual([
-    chunks.length,
-    'within',
-  ]);
+  const [chunks, needs] = [backupOf(registration), new LeastMemory()];
+  const { tables } = harness().machine.view;
+  for (const chunk of chunks) needs.add(viewDeltas(chunk), tables);
+  // At any time, V8 can also free what earlier test files have left. That spoils one measurement, but not the median.
+  const sizes = await Array.fromAsync({ length: 5 }, () => restoredBytes(chunks));
+  const share = needs.heapBytes / sizes.sort((a, b) => a - b)[2];
+  expect(share).toBeGreaterThan(0.5);
+  expect(share).toBeLessThan(1);
 });
