@@ -204,6 +204,24 @@ describe.each(SERVERS)('services of %s', (name, chosen) => {
     await expect(registering).rejects.toThrow('timeout');
   });
 
+  test.each(name.includes('gRPC') ? [undefined] : [undefined, false])(
+    'an aborted attempt leaves no instance (lease: %s)',
+    async (lease) => {
+      const { services } = server.tribune;
+      const ending = new AbortController();
+      const options = { name: 'aborted', port: 80, lease };
+      await (await services.register(options)).release();
+      const registering = services.register({ ...options, signal: ending.signal });
+      setImmediate(() => ending.abort(new Error('enough')));
+      await expect(registering).rejects.toThrow('enough');
+      // An agent has synchronized its earlier changes when the catalog has this one.
+      const later = await services.register(options);
+      const isOnly = async () => ids(await services.instances('aborted', { passing: false })).join() === later.id;
+      await eventually('only the later instance', isOnly);
+      await later.release();
+    },
+  );
+
   if (name !== 'Consul')
     test('another process can take over a leased instance', async () => {
       const { services } = server.tribune;

@@ -1,4 +1,3 @@
-import { setTimeout as sleep } from 'node:timers/promises';
 import {
   Controller,
   Get,
@@ -57,22 +56,6 @@ describe('registration', () => {
     const application = await applications.start(App).finally(() => timers.mockRestore());
     const indicator = application.get(TribuneHealthIndicator);
     await eventually(reason, () => indicator.isReady().tribune.message?.includes(reason));
-  });
-
-  it('an application that closes while its registration is on its way leaves no instance', async () => {
-    @Module({ imports: [TribuneModule.forRoot({ client: client(), register })] })
-    class App {}
-    const { prototype } = applications.tribune.services.constructor;
-    const original = prototype.register;
-    const slow = jest.spyOn(prototype, 'register').mockImplementation(async function (definition) {
-      const registration = await original.call(this, definition);
-      await sleep(300, undefined, { signal: definition.signal });
-      return registration;
-    });
-    const application = await applications.start(App);
-    await applications.instances('orders', 1);
-    await application.close().finally(() => slow.mockRestore());
-    expect(await applications.tribune.services.instances('orders')).toEqual([]);
   });
 
   it('no other module ends before the last request', async () => {

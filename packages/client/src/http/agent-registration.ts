@@ -1,6 +1,6 @@
 import type { ApiPath } from '../api/types';
 import type { ServiceDefinition } from '../services/definition';
-import type { Registrar } from '../services/registrar';
+import type { Cancellation, Registrar } from '../services/registrar';
 import { pause } from '../transport/backoff';
 import { sendRenewal } from '../transport/renewal';
 import { retried } from '../transport/retry';
@@ -24,8 +24,8 @@ export class AgentRegistration implements Registrar {
   ) {}
 
   /** It also removes the checks of a predecessor with the same ID. */
-  register(definition: ServiceDefinition, signal?: AbortSignal): Promise<unknown> {
-    return this.write(definition, { query: { 'replace-existing-checks': true }, signal });
+  register(definition: ServiceDefinition, cancellation: Cancellation): Promise<unknown> {
+    return this.write(definition, { query: { 'replace-existing-checks': true }, ...cancellation });
   }
 
   /** It removes only its own former checks, because others are an operator's, and so is Consul's check for maintenance. */
@@ -61,7 +61,7 @@ export class AgentRegistration implements Registrar {
     return `process:${this.id}`;
   }
 
-  private write(definition: ServiceDefinition, request: Pick<Request, 'query' | 'signal'>): Promise<unknown> {
+  private write(definition: ServiceDefinition, request: Pick<Request, 'query'> & Cancellation): Promise<unknown> {
     const { Checks, ...others } = bodyOf(definition, definition.address ?? '127.0.0.1');
     const report = {
       ...{ CheckID: this.checkId, Name: 'Process reports', Status: 'passing' },
@@ -72,9 +72,13 @@ export class AgentRegistration implements Registrar {
     return this.put('/v1/agent/service/register', { ...request, body });
   }
 
-  private put(path: ApiPath, request: Omit<Request, 'method'>, isRepeatable = true): Promise<unknown> {
+  private put(
+    path: ApiPath,
+    { signal, ofRequest, ...request }: Omit<Request, 'method' | 'signal'> & Cancellation,
+    isRepeatable = true,
+  ): Promise<unknown> {
     const { requests } = this;
-    const attempt = (): Promise<unknown> => requests.send(path, { ...request, method: 'PUT' });
-    return retried(requests.settings, attempt, { isRepeatable, signal: request.signal });
+    const attempt = (): Promise<unknown> => requests.send(path, { ...request, method: 'PUT', signal: ofRequest });
+    return retried(requests.settings, attempt, { isRepeatable, signal });
   }
 }

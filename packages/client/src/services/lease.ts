@@ -5,7 +5,7 @@ import { isInDoubt, retried } from '../transport/retry';
 import type { LeasedInstance, Transport } from '../transport/transport';
 import type { ServiceDefinition } from './definition';
 import { orderedLease } from './ordered-lease';
-import type { Registrar } from './registrar';
+import type { Cancellation, Registrar } from './registrar';
 
 /**
  * An instance that the servers keep while its lease is renewed, at any of them. The process chooses the lease, so that a late copy
@@ -33,8 +33,8 @@ export class Lease implements Registrar {
     return modifyIndex === undefined ? undefined : { reason: maintenanceReason };
   }
 
-  async register(definition: ServiceDefinition, signal?: AbortSignal): Promise<void> {
-    await this.take(definition, this.held.lease, signal);
+  async register(definition: ServiceDefinition, cancellation: Cancellation): Promise<void> {
+    await this.take(definition, this.held.lease, cancellation);
   }
 
   async update(definition: ServiceDefinition): Promise<void> {
@@ -76,13 +76,13 @@ export class Lease implements Registrar {
   }
 
   /** Takes the instance with a new lease. If the present one is not older, for example because of its clock, the agent chooses. */
-  private async take(definition: ServiceDefinition, lease: string, signal?: AbortSignal): Promise<void> {
+  private async take(definition: ServiceDefinition, lease: string, cancellation?: Cancellation): Promise<void> {
     const wasAtRisk = this.hasLateCopy;
     this.hasLateCopy = false;
     try {
-      await this.write(definition, lease, signal).catch(async (error: unknown) => {
+      await this.write(definition, lease, cancellation).catch(async (error: unknown) => {
         if (!isTaken(error)) throw error;
-        await this.write(definition, undefined, signal);
+        await this.write(definition, undefined, cancellation);
         this.hasLateCopy = false;
       });
     } catch (error) {
@@ -92,10 +92,14 @@ export class Lease implements Registrar {
     this.isDisplaced = false;
   }
 
-  private async write(definition: ServiceDefinition, lease: string | undefined, signal?: AbortSignal): Promise<void> {
+  private async write(
+    definition: ServiceDefinition,
+    lease: string | undefined,
+    { signal, ofRequest }: Cancellation = {},
+  ): Promise<void> {
     const { settings, leases } = this.transport;
     const attempt = (): Promise<LeasedInstance> =>
-      leases.register({ ...definition, ttlMs: this.ttlMs, lease }, signal).catch((error: unknown) => {
+      leases.register({ ...definition, ttlMs: this.ttlMs, lease }, ofRequest).catch((error: unknown) => {
         this.hasLateCopy ||= isInDoubt(error);
         throw error;
       });

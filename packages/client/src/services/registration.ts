@@ -19,7 +19,7 @@ export interface RegisterOptions extends ServiceDefinition {
    * `false`: it belongs to the agent that answers, which needs HTTP and is the only way that Consul has. Default: a lease where there are any.
    */
   readonly lease?: { readonly ttlMs?: number } | false;
-  /** Ends the attempt to register. If a server has carried it out nevertheless, the instance is gone after the TTL. */
+  /** Ends the attempt to register. A request on its way gets two seconds more, and the instance is removed if that succeeds. */
   readonly signal?: AbortSignal;
 }
 
@@ -27,6 +27,26 @@ type Part = 'definition' | 'suspension';
 
 const TTL_MS = 15_000;
 const RETRY_MS = 1_000;
+const ANSWER_MS = 2_000;
+
+/** A request that is given up may still succeed, and a removal could overtake it. So the removal waits for its response. */
+async function registerUntil(
+  signal: AbortSignal | undefined,
+  registrar: Registrar,
+  definition: ServiceDefinition,
+): Promise<void> {
+  signal?.throwIfAborted();
+  const request = new AbortController();
+  const giveUp = (): void => void setTimeout(() => request.abort(signal!.reason), ANSWER_MS).unref();
+  signal?.addEventListener('abort', giveUp);
+  try {
+    await registrar.register(definition, { signal, ofRequest: signal && request.signal });
+  } finally {
+    signal?.removeEventListener('abort', giveUp);
+  }
+  if (signal?.aborted) await registrar.release(0);
+  signal?.throwIfAborted();
+}
 
 /** An instance that this process keeps in the catalog. If the servers lose it, it is registered again. */
 export class Registration {
@@ -59,7 +79,7 @@ export class Registration {
     const definition = { id, ...others };
     checkDefinition(definition);
     const start = async (registrar: Registrar): Promise<Registration> => {
-      await registrar.register(definition, signal);
+      await registerUntil(signal, registrar, definition);
       return new Registration(registrar, definition, id, ttlMs / 3, transport.settings.onWarning);
     };
     if (lease !== false)

@@ -10,13 +10,10 @@ const DRAIN_MS = 3_000;
 const RETRY_MS = 5_000;
 /** An application that does not listen this long after its start probably never will. */
 const PATIENCE_MS = 10_000;
-/** A registration that is cancelled on its way may still succeed, and then stays until its TTL ends. So the end waits this long for it. */
-const ANSWER_MS = 2_000;
 
 /** One instance, from the time when the application listens until just before it no longer does. */
 export class Instance {
   private readonly ending = new AbortController();
-  private readonly cancelling = new AbortController();
   private started: Promise<void> | undefined;
   private registration: Registration | undefined;
   private problem: string | undefined;
@@ -47,9 +44,7 @@ export class Instance {
   /** Resolves when no more requests are to be expected. */
   async end(): Promise<void> {
     this.ending.abort();
-    const limit = setTimeout(() => this.cancelling.abort(), ANSWER_MS);
     await this.started;
-    clearTimeout(limit);
     const { drainMs = DRAIN_MS } = this.options;
     await this.registration?.release({ drainMs }).catch((error: unknown) => this.logger.error(error));
   }
@@ -62,11 +57,7 @@ export class Instance {
     const place = await this.listeningPlace(signal).finally(() => clearTimeout(patience));
     while (!signal.aborted)
       try {
-        this.registration = await this.tribune.services.register({
-          ...definition,
-          ...place,
-          signal: this.cancelling.signal,
-        });
+        this.registration = await this.tribune.services.register({ ...definition, ...place, signal });
         this.logger.log(`Registered ${this.name} as ${this.registration.id}, port ${place.port}`);
         return;
       } catch (error) {
