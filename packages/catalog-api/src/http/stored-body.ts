@@ -3,7 +3,8 @@ import { isDeepStrictEqual } from 'node:util';
 import { gunzipSync } from 'node:zlib';
 import { encodeJson, isObject, type JsonLayout } from '@tribune/http-api';
 import { placeOf, type ChangesOf, type RowChange, type ShownRow } from '@tribune/replica';
-import { inPartition, qualify, tenant, type StoredName } from '@tribune/tenancy';
+import { inPartition, localName, qualify, tenant, type StoredName } from '@tribune/tenancy';
+import { detailsIn, printedDetails } from './stored-details';
 
 /** A larger response is not compared with other answers. */
 const COMPARED_BYTES_MAX = 4 << 20;
@@ -46,17 +47,22 @@ export function revisedResult(
   return Nodes && Buffer.from(encodeJson({ ...result, Nodes }, layout));
 }
 
-/** The other addresses and ports of what has moved, and the output of a check with a new status, are not known. */
-function changed(record: Fields, { address, port, tags, status }: RowChange = {}): Fields {
+/** The output of a check that has changed is not known. */
+function changed(record: Fields, change: RowChange = {}): Fields {
+  const { address, port, tags, status, meta, taggedAddresses, weights } = change;
   if (status !== undefined) return { ...record, Status: status, Output: '' };
   if (address === undefined) return record;
-  const hasMoved = address !== record['Address'] || port !== record['Port'];
-  return {
-    ...record,
-    Address: address,
-    ...(tags && { Port: port, Tags: tags }),
-    ...(hasMoved && { TaggedAddresses: null, ...('Ports' in record && { Ports: null }) }),
-  };
+  const details = weights
+    ? printedDetails(change)
+    : meta !== undefined && { Meta: meta, TaggedAddresses: taggedAddresses };
+  return { ...record, Address: address, ...(tags && { Port: port, Tags: tags }), ...details };
+}
+
+/** Returns whether a list of the services has the name and the tags of an instance. */
+export function coveredByNames(body: Buffer, isGzipped: boolean): (instance: ShownRow) => boolean {
+  const listed = new Map(Object.entries(parsed(body, isGzipped) as Readonly<Record<string, readonly string[] | null>>));
+  return ({ service = '', tags }) =>
+    listed.has(localName(service)) && new Set(tags).isSubsetOf(new Set(listed.get(localName(service))));
 }
 
 export function rowsOfBody(body: Buffer, isGzipped: boolean): readonly ShownRow[] {
@@ -103,14 +109,15 @@ function rowsOfRecord(record: Readonly<Record<string, unknown>>, outer?: StoredN
   const instance = (prefix: string): ShownRow => ({
     ...{ node, createIndex, modifyIndex, id: named(`${prefix}ID`), address: text(`${prefix}Address`) },
     ...{ port: Number(record[`${prefix}Port`] ?? 0), tags: record[`${prefix}Tags`] as ShownRow['tags'] },
+    ...{ proxy: record[`${prefix}Proxy`] as ShownRow['proxy'], ...detailsIn(record, prefix) },
   });
   if (checkId) return [{ node, checkId, serviceId, serviceName, status: text('Status'), createIndex, modifyIndex }];
   if (text('Service')) return [{ ...instance(''), service: named('Service'), mayBeTranslated }];
-  const address = text('Address');
+  const ofNode = {
+    ...{ node, address: text('Address'), taggedAddresses: record['TaggedAddresses'] as ShownRow['taggedAddresses'] },
+    meta: record[serviceName ? 'NodeMeta' : 'Meta'] as ShownRow['meta'],
+  };
   return serviceName
-    ? [
-        { node, address },
-        { ...instance('Service'), service: serviceName },
-      ]
-    : [{ node, address, createIndex, modifyIndex, mayBeTranslated }];
+    ? [ofNode, { ...instance('Service'), service: serviceName }]
+    : [{ ...ofNode, createIndex, modifyIndex, mayBeTranslated }];
 }

@@ -1,11 +1,10 @@
 /** These functions convert between HTTP and the stored answers of a client agent. The pipeline decides when one is given. */
 import { CONDITIONS, REVIEWED_BYTES_MAX, type KeptAnswer } from '@tribune/pipeline/forwarding';
-import { asksForPeer, encodeJson, parseGoDuration, type JsonLayout } from '@tribune/http-api';
+import { encodeJson, parseGoDuration, type JsonLayout } from '@tribune/http-api';
 import { keyOf, type Stored } from '@tribune/pipeline';
 import { ownedBuffer } from '@tribune/platform';
 import {
   isDiscoveryTopic,
-  placeOf,
   queryKey,
   type ChangesOf,
   type Question,
@@ -13,75 +12,19 @@ import {
   type ShownRow,
   type StoredAnswers,
 } from '@tribune/replica';
-import type { Topic } from '@tribune/protocol';
-import { topicKey } from '@tribune/state-store';
-import { inPartition, qualify } from '@tribune/tenancy';
 import { acceptedAgeS } from './cache-control';
 import type { Call } from './call';
 import { acceptsGzip } from './gzip';
 import { encodedLength, type Reply } from './reply';
-import { revisedResult, rowsOfBody } from './stored-body';
+import { coveredByNames, revisedResult, rowsOfBody } from './stored-body';
+import { coverageOf, NOT_IN_KEY, placeOfCall } from './stored-coverage';
 
-const NOT_IN_KEY: ReadonlySet<string> = new Set(['index', 'wait', 'token', 'stale', 'max_stale', 'cached']);
-/** With any other parameter, nothing tells which instances a response lacks. */
-const HIDE_NOTHING: ReadonlySet<string> = new Set([
-  ...NOT_IN_KEY,
-  'consistent',
-  'pretty',
-  'dc',
-  'ns',
-  'partition',
-  'near',
-  'peer',
-  'passing',
-]);
-const LISTS_ALL = /^\/v1\/(catalog\/(node|node-services|service)|health\/service)\/$/;
 /** A body of this length is `null`, or an empty list or map. */
 const EMPTY_BYTES_MAX = 'null\n'.length;
 
 /** Executing a prepared query counts. */
 const asksForDiscovery = ({ isRead, reach, route, tail }: Call): boolean =>
   isRead && (reach.isDiscovery || (route === '/v1/query/' && tail.endsWith('/execute')));
-
-function subjectOf({ route, tail, tenant }: Call): Topic | undefined {
-  if (!LISTS_ALL.test(route)) return undefined;
-  return route.endsWith('/service/')
-    ? { kind: 'service', service: qualify(tenant, tail) }
-    : { kind: 'node', node: inPartition(tenant.partition, tail) };
-}
-
-/** The index of other responses also rises with what they do not show. A list of services has nothing else to be compared by. */
-function indexNameOf({ path, query, tenant }: Call, subject: Topic | undefined): string | undefined {
-  if (path === '/v1/catalog/services') return qualify(tenant, path + query.canonical(HIDE_NOTHING));
-  return subject?.kind === 'service' && !query.has('merge-central-config') ? topicKey(subject) : undefined;
-}
-
-/** Tells which instances the response has, if it is about one service or node. */
-function coverageOf(call: Call, place: string | undefined): Pick<Question, 'subject' | 'listing' | 'indexName'> {
-  const { query, topics, caller } = call;
-  const topic = subjectOf(call);
-  const indexName = place && indexNameOf(call, topic);
-  if (!topic) return { indexName };
-  const [isPassing, isFiltered] = [query.has('passing'), query.canonical(HIDE_NOTHING) !== ''];
-  const isListing = !isFiltered && !caller.isTenantUnknown && (place !== undefined || (topics && !isPassing));
-  const part = topic.kind === 'node' ? { namespace: call.tenant.namespace } : { isPassing };
-  return {
-    subject: place || topics ? topic : undefined,
-    listing: isListing ? { topic, ...part } : undefined,
-    indexName,
-  };
-}
-
-/** The instances of a sameness group can be from any of its members. */
-const placeOfCall = ({ reach, query, isOfThisDatacenter, datacenter }: Call): string | undefined =>
-  query.has('sg') || query.has('sameness-group')
-    ? undefined
-    : placeOf(isOfThisDatacenter ? '' : datacenter, asksForPeer(reach, query) ? query.get('peer') : '');
-
-function showsOf(call: Call): Question['shows'] {
-  if (call.route === '/v1/catalog/nodes') return 'nodes';
-  return call.route.startsWith('/v1/catalog/') ? 'addresses' : undefined;
-}
 
 const executionOf = (
   { tail, query, layout }: Call,
@@ -116,8 +59,8 @@ export function questionOf(call: Call): Question | undefined {
     isCached,
     isBlocking: Number(query.get('index')) > 0 && !call.hasWaited,
     list: call.path,
-    shows: showsOf(call),
     ...coverageOf(call, place),
+    ...(call.route === '/v1/catalog/services' && { coveredBy }),
     ...(call.route === '/v1/query/' && isDiscovery && executionOf(call, place)),
     merged: query.has('merge-central-config') ? { connect: call.route.endsWith('/connect/') } : undefined,
   };
@@ -183,13 +126,24 @@ const codecOf = (head: KeptAnswer['head'], body: Buffer, isGzipped: boolean, isO
   rows: isOfCatalog ? (): readonly ShownRow[] => rowsOfBody(body, isGzipped) : undefined,
 });
 
+function decoded(text: string): KeptAnswer & { readonly isGzipped: boolean } {
+  const [head, body] = JSON.parse(text) as [KeptAnswer['head'], string];
+  return {
+    head,
+    body: Buffer.from(body, 'base64'),
+    isGzipped: headerIn(head.rawHeaders, 'content-encoding') === 'gzip',
+  };
+}
+
+function coveredBy(text: string): (instance: ShownRow) => boolean {
+  const { body, isGzipped } = decoded(text);
+  return coveredByNames(body, isGzipped);
+}
+
 function revisedResponse(text: string, layout: JsonLayout, changesOf: ChangesOf): string | undefined {
-  const [head, encoded] = JSON.parse(text) as [KeptAnswer['head'], string];
-  const isGzipped = headerIn(head.rawHeaders, 'content-encoding') === 'gzip';
+  const { head, body: older, isGzipped } = decoded(text);
   const conditions = headerIn(head.rawHeaders, CONDITIONS) ?? '';
-  const body = revisedResult(Buffer.from(encoded, 'base64'), isGzipped, layout, (items) =>
-    changesOf(items, conditions),
-  );
+  const body = revisedResult(older, isGzipped, layout, (items) => changesOf(items, conditions));
   if (!body) return undefined;
   const rawHeaders = [...without(head.rawHeaders, OF_BODY), 'Content-Length', String(body.length)];
   return codecOf({ ...head, rawHeaders }, body, false, false).encode();
@@ -209,7 +163,7 @@ const REPLACED: ReadonlySet<string> = new Set(['x-cache', 'age', 'date']);
 
 /** Returns a stored response as a cache hit. */
 export function decodeResponse({ text, ageMs }: Stored): KeptAnswer {
-  const [head, body] = JSON.parse(text) as [KeptAnswer['head'], string];
+  const { head, body } = decoded(text);
   const current = new Map([
     ['x-consul-knownleader', 'false'],
     ['x-consul-lastcontact', String(Math.round(ageMs))],
@@ -218,5 +172,5 @@ export function decodeResponse({ text, ageMs }: Stored): KeptAnswer {
     (one, at, all) => (at % 2 === 1 && current.get(all[at - 1]!.toLowerCase())) || one,
   );
   const rawHeaders = [...kept, 'X-Cache', 'HIT', 'Age', String(Math.floor(ageMs / 1000))];
-  return { head: { ...head, rawHeaders }, body: Buffer.from(body, 'base64') };
+  return { head: { ...head, rawHeaders }, body };
 }

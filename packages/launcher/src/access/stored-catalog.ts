@@ -1,7 +1,7 @@
 import { INSTANCE_IDS, type CatalogApi, type ReadOptions, type Topic } from '@tribune/protocol';
 import { placeOf, type Question, type StoredAnswers } from '@tribune/replica';
 import { serviceHealth } from '@tribune/state-store';
-import { ADDRESSES, instancesOf, NODES, resultOfQuery, rowsOf } from './stored-lists';
+import { ADDRESSES, instancesOf, NODES, resultOfQuery, reviseInstances, reviseNodes, rowsOf } from './stored-lists';
 import { StoredSource, type Asked } from './stored-source';
 
 type Where = ReadOptions & { readonly datacenter?: string; readonly peer?: string; readonly samenessGroup?: string };
@@ -24,7 +24,11 @@ export function storedCatalog(catalog: CatalogApi, token: () => string, stored: 
       const topic = { kind: 'service', service } as const;
       return source.watch(options, signal, {
         name: JSON.stringify(['watch', service, connect, datacenter]),
-        question: { ...placed(topic, datacenter), ...(connect ? { subject: undefined } : { listing: { topic } }) },
+        question: {
+          ...placed(topic, datacenter),
+          ...(connect ? { isOfProxies: true } : { listing: { topic } }),
+          revise: reviseInstances,
+        },
         itemsOf: (tables) => serviceHealth(tables, service, { connect }).value,
         open: (from, until) => catalog.watch(service, { ...options, ...from }, until),
         rowsOf,
@@ -36,7 +40,7 @@ export function storedCatalog(catalog: CatalogApi, token: () => string, stored: 
       if (node === undefined) return catalog.watchNodes(options, signal);
       return source.watch(options, signal, {
         name: JSON.stringify(['watchNodes', node, datacenter]),
-        question: { ...placed({ kind: 'node', node }, datacenter), shows: 'nodes' },
+        question: { ...placed({ kind: 'node', node }, datacenter), shows: 'nodes', revise: reviseNodes },
         itemsOf: ({ nodes }) => [nodes.get(node) ?? []].flat(),
         open: (from, until) => catalog.watchNodes({ ...options, ...from }, until),
         rowsOf: (item) => [item],

@@ -23,15 +23,7 @@ interface Items<Item> {
 
 export const rowsOf = ({ node, service, checks }: CheckServiceNode) => [node, service, ...checks];
 
-const hasMoved = (row: ShownRow, { address = row.address, port = row.port }: RowChange): boolean =>
-  address !== row.address || port !== row.port;
-
-/** The other addresses and ports of what has moved are not known. */
-const changed = <Row extends ShownRow>(row: Row, change: RowChange = {}): Row => ({
-  ...row,
-  ...change,
-  ...(hasMoved(row, change) && { taggedAddresses: null, ports: null }),
-});
+const changed = <Row extends ShownRow>(row: Row, change: RowChange = {}): Row => ({ ...row, ...change });
 
 const HEALTHY: Items<CheckServiceNode> = {
   shows: 'selection',
@@ -47,6 +39,11 @@ const revised = <Item>(items: Items<Item>, given: readonly Item[], changesOf: Ch
   changesOf(given.map(items.rowsOf), items.conditionsOf?.(given))?.flatMap(
     (changes, at) => (changes && items.changed(given[at]!, changes)) ?? [],
   );
+
+const reviseWatch =
+  <Item>(items: Items<Item>): Question['revise'] =>
+  (text, changesOf) =>
+    JSON.stringify(revised(items, JSON.parse(text) as readonly Item[], changesOf));
 
 const listOf = <Item>(items: Items<Item>): Asked<Revisioned<readonly Item[]>> => ({
   question: {
@@ -65,11 +62,15 @@ export function instancesOf({ passingOnly: onlyPassing = false, tags = [] }: Ins
   return listOf({ ...HEALTHY, conditionsOf: (given) => encodeConditions(demands, given) });
 }
 
-export const NODES = listOf<Node>({
+const OF_NODES: Items<Node> = {
   shows: 'nodes',
   rowsOf: (node) => [node],
   changed: (node, [change]) => changed(node, change),
-});
+};
+
+export const [reviseInstances, reviseNodes] = [reviseWatch(HEALTHY), reviseWatch(OF_NODES)];
+
+export const NODES = listOf(OF_NODES);
 /** These are the instances with one address, whatever their tags. */
 export const ADDRESSES = listOf<CheckServiceNode>({
   shows: 'addresses',

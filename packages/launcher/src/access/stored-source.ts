@@ -29,7 +29,7 @@ const RECHECK_MS = 30_000;
 const INTERRUPTED = new Error('the watch begins again');
 
 interface Watched<Item, Key> extends ItemsDescription<Item, Key> {
-  readonly question: Pick<Question, 'topics' | 'place' | 'subject' | 'shows' | 'listing'>;
+  readonly question: Pick<Question, 'topics' | 'place' | 'subject' | 'shows' | 'listing' | 'revise'>;
   readonly itemsOf: (tables: ReadTables) => readonly Item[];
   readonly rowsOf: (item: Item) => readonly (ShownRow & { readonly modifyIndex: number })[];
 }
@@ -132,7 +132,15 @@ export class StoredSource {
   }
 
   private questionOf(request: string): Question {
-    return { secret: this.token(), request, isDiscovery: true, topics: [], ageMsMax: Infinity, takesRows: true };
+    return {
+      secret: this.token(),
+      request,
+      isDiscovery: true,
+      topics: [],
+      ageMsMax: Infinity,
+      takesRows: true,
+      isDns: true,
+    };
   }
 
   /** A refusal is final, so that the gateway drops what it has. */

@@ -58,7 +58,9 @@ export class Conditions {
   ): readonly Item[] {
     const isWell = (row: ShownRow): boolean =>
       this.allowStatus(newStatusOf(row)) &&
-      (this.allowStatus(changeOf(row).status) || this.parameters.has('ignore', localName(row.checkId!)));
+      ((changeOf(row).status ?? row.status) === row.status ||
+        this.allowStatus(changeOf(row).status) ||
+        this.parameters.has('ignore', localName(row.checkId!)));
     const hasTags = (row: ShownRow): boolean => {
       const { tags } = changeOf(row);
       return !tags || this.allowTags(lowerCased(row.tags ?? []), lowerCased(tags));

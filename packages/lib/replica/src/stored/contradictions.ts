@@ -1,7 +1,6 @@
-import { topicKey } from '@tribune/state-store';
 import { localName } from '@tribune/tenancy';
 import type { Question } from './question';
-import { keyOfMember, type Member, type Shown } from './shown';
+import { isCheck, keyOfMember, wholeIn, type Member, type Shown, type Value } from './shown';
 
 /** A stored answer, as far as it is compared with others. */
 export interface Compared {
@@ -21,74 +20,63 @@ export interface NewerKnowledge {
 
 /** How an answer differs from newer ones. */
 export interface Contradictions {
-  /**
-   * The newest values, by their keys in {@link Shown.nodes}. That of a check that is gone is empty. For a selection, the key of a member
-   * has the worst status of its new checks.
-   */
-  readonly values: ReadonlyMap<string, string>;
-  /** The keys of the members that are gone, have a new critical check, are new, or that a selection may now have. */
+  /** The newest values of the rows that have changed, by their keys. The text of a check that is gone is empty. */
+  readonly values: ReadonlyMap<string, Value>;
+  /** The worst status of the new checks that do not pass, by the keys of their members. */
+  readonly statuses: ReadonlyMap<string, string>;
+  /** The keys of the members that are gone, or that a selection may now have. */
   readonly members: ReadonlySet<string>;
 }
 
 /** Compares the answer to a question with what the agent has learned since. */
 export const contradictions = (older: Compared, newer: NewerKnowledge, question: Question): Contradictions => ({
-  values: new Map([
-    ...changedValues(older.shown, newer),
-    ...(question.shows === 'selection' ? newChecks(older.shown, newer) : []),
-  ]),
+  values: changedValues(older, newer, question),
+  statuses: newChecks(older.shown, newer),
   members: changedMembers(older, newer, question),
 });
 
-/**
- * Returns whether a newer answer shows a change of a response's service. That can be one that no comparison finds, such as the recovery
- * of an instance that `?passing` has left out. An answer about several services does not tell which of them has changed.
- */
-export function hasServiceChanged({ revision }: Compared, { answers }: NewerKnowledge, { subject }: Question): boolean {
-  if (subject?.kind !== 'service') return false;
-  const isOfService = ({ members = [] }: Shown): boolean => {
-    const services = new Set(members.flatMap(([, , service]) => service || []));
-    return services.size === 1 && services.has(subject.service.toLowerCase());
-  };
-  return answers.some(({ shown }) => (shown.changedAt ?? 0) > revision && isOfService(shown));
-}
-
-function changedValues(shown: Shown, { answers }: NewerKnowledge): ReadonlyMap<string, string> {
-  const values = new Map<string, string>();
-  const undecided = new Map(shown.nodes.map(([key, value]) => [key, value]));
-  const whole = new Set(shown.members?.filter(hasOwnRow).map(keyOfMember));
-  // The loss of a passing check changes only a list of checks.
-  const checks = Map.groupBy(
-    shown.nodes,
-    ([, status, member]) => (status !== 'passing' || !whole.has(member!)) && member,
-  );
-  const decide = (key: string, value: string): void => {
-    if ((undecided.get(key) ?? value) !== value) values.set(key, value);
+function changedValues(
+  { shown, revision }: Compared,
+  { answers }: NewerKnowledge,
+  { isDns }: Question,
+): ReadonlyMap<string, Value> {
+  const values = new Map<string, Value>();
+  const undecided = new Map(shown.nodes.map((value) => [value[0], value]));
+  const checks = Map.groupBy(shown.nodes.filter(isCheck), ([, , member]) => member);
+  const decide = (newest: Value): void => {
+    const [key, text, , index = 0, details] = newest;
+    const own = undecided.get(key);
+    if (!own) return;
     undecided.delete(key);
+    const hasOtherDetails = details !== undefined && (own[4] ?? details) !== details;
+    if (own[1] !== text || hasOtherDetails || (!isDns && index > (own[3] || revision))) values.set(key, newest);
   };
   for (const { shown: newer, isMerged } of answers) {
-    for (const [key, value] of newer.nodes) decide(key, value);
-    for (const member of newer.hasChecks && !isMerged ? newer.members!.filter(hasOwnRow) : [])
-      for (const [key] of checks.get(keyOfMember(member)) ?? []) decide(key, '');
+    newer.nodes.forEach(decide);
+    for (const member of isMerged ? [] : wholeIn(newer).map(keyOfMember))
+      for (const [key] of checks.get(member) ?? []) decide([key, '', member]);
   }
   return values;
 }
 
-const hasOwnRow = ([, , , createIndex]: Member): boolean => createIndex > 0;
-
 function newChecks(shown: Shown, { answers }: NewerKnowledge): ReadonlyMap<string, string> {
-  const [known, own] = [new Set(shown.nodes.map(([key]) => key)), new Set(shown.members?.map(keyOfMember))];
+  const known = new Set(shown.nodes.map(([key]) => key));
+  const undecided = new Set(wholeIn(shown).map(keyOfMember));
   const worst = new Map<string, string>();
-  for (const newer of answers)
-    for (const [key, status, member = ''] of newer.shown.nodes) {
-      if (!own.has(member) || known.has(key)) continue;
+  for (const newer of answers) {
+    for (const value of newer.shown.nodes) {
+      const [key, status, member = ''] = value;
+      if (!undecided.has(member) || known.has(key) || !isCheck(value) || newer.isMerged) continue;
       known.add(key);
       if (status !== 'passing' && worst.get(member) !== 'critical') worst.set(member, status);
     }
+    for (const member of wholeIn(newer.shown)) undecided.delete(keyOfMember(member));
+  }
   return worst;
 }
 
 function changedMembers(
-  { shown, revision }: Compared,
+  { shown }: Compared,
   { since, answers, listedAt }: NewerKnowledge,
   question: Question,
 ): ReadonlySet<string> {
@@ -103,24 +91,12 @@ function changedMembers(
     for (const member of newer.shown.members ?? []) {
       const key = keyOfMember(member);
       const known = own.get(key);
-      const [, , service, createIndex, failingIndex] = member;
+      const [, , service] = member;
       if (known && !seenAt.has(key)) seenAt.set(key, known[2] === service ? newer.position : -Infinity);
-      const isNews = known
-        ? failingIndex > Math.max(revision, known[4]) && question.shows === undefined
-        : (createIndex > revision && belongsTo(question, member)) ||
-          (failingIndex === 0 && selected.has(localName(service)) && (newer.shown.changedAt ?? 0) > revision);
-      if (isNews && !newer.isMerged) members.add(key);
+      if (!known && selected.has(localName(service))) members.add(key);
     }
   const executedAt = (question.query && answers.find((one) => one.shown.query === question.query)?.position) || 0;
   for (const [key, member] of own)
     if (Math.max(listedAt(member), executedAt) > (seenAt.get(key) ?? since)) members.add(key);
   return members;
-}
-
-/** Returns whether the answer to a question lists this node or instance, unless a filter hides it. */
-function belongsTo({ topics, subject, shows }: Question, [node, id, service]: Member): boolean {
-  if (shows === 'nodes') return id === '' && topics.some((topic) => topic.kind === 'catalog');
-  return (subject ? [subject] : topics).some((topic) =>
-    [`node/${node}`, `service/${service}`].includes(topicKey(topic)),
-  );
 }

@@ -1,6 +1,7 @@
 import { serviceHealth, Tables, topicKey } from '@tribune/state-store';
-import { aNode, aService } from '@tribune/state-store/testing';
+import { aCheck, aNode, aService } from '@tribune/state-store/testing';
 import { NewerAnswers } from './newer-answers';
+import { isOfKind } from './news';
 import { shownBy } from './shown';
 import { StoredEntries } from './stored-entries';
 import { encodeTopic, rowsIn } from './stored-rows';
@@ -44,4 +45,57 @@ test('a newer catalog is decoded once for all services', () => {
   const decoded = spyOnDecoding();
   expect(new Set(topics.map(addressOf))).toEqual(new Set(['10.0.0.99']));
   expect(decoded().filter((text) => text === entries.get('catalog').text)).toHaveLength(1);
+});
+
+describe('a response of revision 10, and a later one', () => {
+  const at = (modifyIndex, row) => ({ ...row, createIndex: 1, modifyIndex });
+  const node = (name, fields, index = 1) => at(index, aNode({ node: name, ...fields }));
+  const db = (name, fields, index = 1) => at(index, aService({ node: name, id: 'db', service: 'db', ...fields }));
+  const check = (name, fields, index = 1) =>
+    at(index, aCheck({ node: name, checkId: 'up', serviceId: 'db', serviceName: 'db', status: 'passing', ...fields }));
+  const whole = (name) => [node(name), db(name), check(name)];
+  const PROXY = { id: 'p', service: 'p', proxy: { DestinationServiceName: 'db' } };
+  const OF_NODE = { checkId: 'serf', serviceId: '', serviceName: '' };
+  const filter = (fields) => ({ filter: { admits: () => true, isOfHealth: true, ...fields } });
+
+  test.each([
+    ['the same rows', {}, whole('a'), true],
+    ['another output', {}, [check('a', {}, 11)], false],
+    ['another output, for a list without checks', { shows: 'addresses' }, [check('a', {}, 11)], true],
+    ['metadata of a node without its index', {}, [node('a', { meta: { v: '2' } }, 0)], false],
+    ['a recovered check', filter(), [check('b', {}, 11)], false],
+    ['a recovered node of an instance', filter(), [db('b'), check('b', OF_NODE, 11)], false],
+    ['a recovered node without an instance', filter(), [check('b', OF_NODE, 11)], true],
+    ['an old check that the filter left out', filter(), [check('b')], true],
+    ['a change of another service', {}, [node('a'), check('a'), db('a', { id: 'web', service: 'web' }, 11)], true],
+    ['a change that the reader may not see', {}, [db('hidden', {}, 11)], true],
+    ['a change that the filter leaves out', filter({ admits: () => false }), [db('b', {}, 11)], true],
+    ['the end of a maintenance', filter(), whole('b'), false],
+    ['an instance that is still failing', filter(), [node('b'), db('b'), check('b', { status: 'warning' })], true],
+    ['an instance that an expression may have left out', filter({ isOpaque: true }), whole('b'), true],
+    ['a new proxy', { isOfProxies: true }, [db('b', PROXY, 11)], false],
+    ['a new proxy, for the instances', {}, [db('b', PROXY, 11)], true],
+    ['a new passing check', { shows: 'checks' }, [check('a', { checkId: 'new' }, 11)], false],
+    ['a new passing check, for DNS', { isDns: true }, [check('a', { checkId: 'new' }, 11)], true],
+    ['a new warning, for DNS', { isDns: true }, [check('a', { checkId: 'new', status: 'warning' }, 11)], false],
+  ])('%s', (_, fields, later, isGiven) => {
+    const question = { topics: [], subject: { kind: 'service', service: 'db' }, ...fields };
+    const entries = new StoredEntries({ scope: '', ageMsMax: 1 }, { clock: { wallMs: () => 0 } });
+    const own = whole('a').filter((row) => isOfKind(question, row));
+    entries.put('response/1', 'text', 0, 10, () => shownBy(own, question));
+    entries.put('response/2', '', 0, 20, () => shownBy(later, later.length < 3 ? { shows: 'checks' } : {}));
+    const mayRead = (row) => row.node !== 'hidden';
+    const text = new NewerAnswers(entries, '').textOf('response/1', entries.get('response/1'), question, mayRead);
+    expect(text).toBe(isGiven ? 'text' : undefined);
+  });
+
+  test('rows take over newer fields for DNS, but not for HTTP', () => {
+    const { entries, topics } = storedServices();
+    const weights = { passing: 7, warning: 1 };
+    const changed = { ...aService({ node: 'n', id: 's0', service: 's0', weights }), createIndex: 1, modifyIndex: 99 };
+    entries.put('response/1', '', 0, 99, () => shownBy([changed]));
+    const rowsOf = (isDns) => new NewerAnswers(entries, '').rowsOf({ topics: [topics[0]], isDns });
+    expect(serviceHealth(rowsOf(true), 's0').value).toMatchObject([{ service: { weights } }]);
+    expect(rowsOf(false)).toBeUndefined();
+  });
 });

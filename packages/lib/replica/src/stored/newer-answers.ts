@@ -1,13 +1,14 @@
 import { BoundedMap, declareSize } from '@tribune/platform';
 import type { Topic } from '@tribune/protocol';
 import { nodeServices, serviceIndex, topicKey, type ReadTables } from '@tribune/state-store';
-import { contradictions, hasServiceChanged, type Contradictions, type NewerKnowledge } from './contradictions';
+import { contradictions, type Contradictions, type NewerKnowledge } from './contradictions';
+import { hasNews, isOfKind, type Permission } from './news';
 import { knowledgeAbout } from './other-places';
 import { listingKeys, type Question } from './question';
-import { changesBy } from './row-changes';
+import { changeIn, changesBy } from './row-changes';
 import { includes, shownBy, type Member, type Shown } from './shown';
 import type { StoredEntries, StoredEntry } from './stored-entries';
-import { decodeTopics, encodeTopic, rowsIn, topicOfKey, type StoredTopic } from './stored-rows';
+import { decodeTopics, encodeTopic, revisedRows, rowsIn, topicOfKey, type StoredTopic } from './stored-rows';
 
 const DECODED_MAX = declareSize({ name: 'replica.decodedAnswers', default: 256, min: 1 });
 const DECODED_BYTES_MAX = 8 << 20;
@@ -34,23 +35,18 @@ export class NewerAnswers {
     private readonly prefix: string,
   ) {}
 
-  /** Returns the newest known rows of a question's stored topics, or undefined if a response has shown newer ones. */
-  rowsOf(question: Question): ReadTables | undefined {
-    const { topics, shows } = question;
+  /** Returns the newest known rows of a question's stored topics, or undefined if a response has shown others. */
+  rowsOf(asked: Question): ReadTables | undefined {
+    const { topics, shows, isDns, isOfProxies } = asked;
     const tables = this.merged(topics);
-    const isCurrent = (): boolean => {
-      const rows = rowsIn(tables!, topics).filter(({ service, checkId }) =>
-        checkId ? shows === undefined : !service || shows !== 'nodes',
-      );
-      const revision = Math.min(...topics.map((topic) => this.revisionOf(topic)));
-      const older = { shown: shownBy(rows, question), revision };
-      return areNone(contradictions(older, this.knowledgeSince(revision, true), question));
-    };
-    return tables && this.remembered(`${shows} ${keyOf(topics)}`, 0, isCurrent) ? tables : undefined;
+    // All tokens and filters share the rows.
+    const question = { ...asked, filter: undefined };
+    const key = JSON.stringify([shows, isDns, isOfProxies, asked.subject, keyOf(topics)]);
+    return tables && this.remembered(key, 0, () => this.current(tables, question));
   }
 
   /** Returns the text of a response, or undefined if the agent may have given a newer answer. */
-  textOf(key: string, entry: StoredEntry, question: Question): string | undefined {
+  textOf(key: string, entry: StoredEntry, question: Question, mayRead: Permission): string | undefined {
     const { text, revision = 0, confirmedMs, shown = { ...NOTHING, place: question.place } } = entry;
     return this.remembered(key, text.length, () => {
       if (question.topics.length > 0 && this.hasNewerRows(question, shown, revision)) return undefined;
@@ -63,11 +59,25 @@ export class NewerAnswers {
       const newer = shown.place
         ? { ...knowledgeAbout(shown, later, timeAt), since: confirmedMs }
         : this.knowledgeSince(older.revision, false);
-      // Only HTTP shows every field.
-      if (question.list && hasServiceChanged(older, newer, question)) return undefined;
+      // An answer about a subject must have all its members, and others are of use without some.
+      const isWhole = !question.revise || question.subject !== undefined || question.topics.length > 0;
       const outdated = contradictions(older, newer, question);
+      const isCovered = question.coveredBy?.(text);
+      const counts: Permission = (row) => mayRead(row) && !isCovered?.(row);
+      if (isWhole && (!keepsMembers(outdated) || hasNews(older, newer, question, counts))) return undefined;
       return areNone(outdated) ? text : question.revise?.(text, changesBy(outdated));
     });
+  }
+
+  private current(tables: ReadTables, question: Question): ReadTables | undefined {
+    const { topics, isDns, shows } = question;
+    const revision = Math.min(...topics.map((topic) => this.revisionOf(topic)));
+    const rows = rowsIn(tables, topics).filter((row) => isOfKind(question, row));
+    const [older, newer] = [{ shown: shownBy(rows, { shows }), revision }, this.knowledgeSince(revision, true)];
+    const outdated = contradictions(older, newer, question);
+    if (!keepsMembers(outdated) || hasNews(older, newer, question, () => true)) return undefined;
+    if (outdated.values.size === 0) return tables;
+    return isDns ? revisedRows(tables, topics, (row) => changeIn(outdated.values, row)) : undefined;
   }
 
   private merged(topics: readonly Topic[]): ReadTables | undefined {
@@ -156,7 +166,9 @@ export class NewerAnswers {
 /** Over DNS, a result does not name its peer. */
 const originOf = ({ place }: Shown): string | undefined => place?.replace(/\/.*/s, '/');
 
-const areNone = ({ values, members }: Contradictions): boolean => values.size + members.size === 0;
+const keepsMembers = ({ statuses, members }: Contradictions): boolean => statuses.size + members.size === 0;
+
+const areNone = (outdated: Contradictions): boolean => outdated.values.size === 0 && keepsMembers(outdated);
 
 const keyOf = (topics: readonly Topic[]): string => JSON.stringify(topics.map(topicKey));
 

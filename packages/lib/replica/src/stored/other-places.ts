@@ -1,7 +1,7 @@
 /** No revision of this datacenter orders the answers about another one or a peer, so the times of their confirmation do. */
 import type { NewerKnowledge } from './contradictions';
 import { listingKey, listingKeys } from './question';
-import { inPlace, keyOfMember, type Member, type Shown } from './shown';
+import { inPlace, keyOfMember, passingIn, type Member, type Shown } from './shown';
 import type { StoredEntry } from './stored-entries';
 
 /**
@@ -13,13 +13,13 @@ export function knowledgeAbout(
   later: readonly StoredEntry[],
   timeAt: (key: string) => number,
 ): Omit<NewerKnowledge, 'since'> {
-  const { place, hasChecks } = shown;
-  const ailing = new Set(shown.nodes.map(([, status, member]) => status !== 'passing' && member));
-  const wasPassing = (member: Member): boolean =>
-    hasChecks === true && member[3] > 0 && !ailing.has(keyOfMember(member)) && !ailing.has(`${member[0]}\n`);
+  const { place } = shown;
+  const passing = new Set(passingIn(shown).map(keyOfMember));
   const marksOf = (member: Member): readonly string[] => [
     ...listingKeys(member, place),
-    ...(wasPassing(member) ? [listingKey(inPlace(`service/${member[2]}`, place), { isPassing: true })] : []),
+    ...(passing.has(keyOfMember(member))
+      ? [listingKey(inPlace(`service/${member[2]}`, place), { isPassing: true })]
+      : []),
   ];
   return {
     answers: later

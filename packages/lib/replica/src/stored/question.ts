@@ -2,7 +2,7 @@ import type { Topic } from '@tribune/protocol';
 import { topicKey } from '@tribune/state-store';
 import { tenantOf } from '@tribune/tenancy';
 import type { ChangesOf } from './row-changes';
-import { inPlace, type Member } from './shown';
+import { inPlace, type Member, type ShownRow } from './shown';
 import { topicOfKey } from './stored-rows';
 
 /** What a token asks a client agent. */
@@ -16,8 +16,14 @@ export interface Question {
   readonly topics: readonly Topic[];
   /** It asks about another datacenter or a peer, which {@link placeOf} names. */
   readonly place?: string | undefined;
-  /** The service or node that it asks about. */
+  /** The service or node that it asks about, or the whole catalog. */
   readonly subject?: Topic | undefined;
+  /** It asks for the proxies or gateways of that service. */
+  readonly isOfProxies?: boolean;
+  /** Its answer shows only some fields of each row, and takes over newer ones. */
+  readonly isDns?: boolean;
+  /** What its parameters leave out. */
+  readonly filter?: Filter | undefined;
   /** The caller accepts an old answer up to this age. Without it, the answer is only stored. */
   readonly ageMsMax: number | undefined;
   /** An old answer also replaces any error of a server. */
@@ -28,18 +34,29 @@ export interface Question {
   readonly list?: string;
   /** Another place gives all responses with this name the same index, until what they are made of changes. */
   readonly indexName?: string | undefined;
-  /** Its answer has less than whole rows: only nodes, only the addresses of instances, or a selection of the healthy ones. */
-  readonly shows?: 'nodes' | 'addresses' | 'selection' | undefined;
+  /** Its answer has less than whole rows: only nodes, no checks, only checks, a selection of the healthy ones, or only names. */
+  readonly shows?: 'nodes' | 'addresses' | 'checks' | 'selection' | 'names' | undefined;
   /** It asks for all instances of a service or its passing ones, or for those of one namespace on a node. */
   readonly listing?: ({ readonly topic: Topic } & Part) | undefined;
   /** It executes this prepared query, without a limit. */
   readonly query?: string | undefined;
   /** Brings a response up to date that is of use without some of its instances or nodes. */
   readonly revise?: ((text: string, changesOf: ChangesOf) => string | undefined) | undefined;
+  /** Returns whether a response with the names of services already has the name and the tags of an instance. */
+  readonly coveredBy?: (text: string) => (instance: ShownRow) => boolean;
   /** The caller can evaluate rows, and filters them by the token. */
   readonly takesRows?: boolean;
   /** It asks for instances, or their proxies, with central configuration. Stored rows cannot answer that, but can outdate its response. */
   readonly merged?: { readonly connect: boolean } | undefined;
+}
+
+export interface Filter {
+  /** Returns false for a row that the answer cannot have. It gets the names, the status, and the instance's tags if they are known. */
+  readonly admits: (row: ShownRow) => boolean;
+  /** It can also leave out what it admits. */
+  readonly isOpaque: boolean;
+  /** It leaves out instances for their checks. */
+  readonly isOfHealth: boolean;
 }
 
 /** Returns the key of the highest index that the agent has passed on for a topic. No entry from before that index is served. */

@@ -1,9 +1,19 @@
-import { AccessError, canReadTopicName, decodeTerms, unknownToken, UNLIMITED_GRANT, type Grant } from '@tribune/acl';
+import {
+  AccessError,
+  canReadTopicName,
+  decodeTerms,
+  may,
+  toRead,
+  unknownToken,
+  UNLIMITED_GRANT,
+  type Grant,
+} from '@tribune/acl';
 import type { Clock } from '@tribune/platform';
 import { topicKey, type ReadTables } from '@tribune/state-store';
 import { isDefaultTenant, type Tenant } from '@tribune/tenancy';
 import type { AgeRule } from '../age-rule';
 import { NewerAnswers } from './newer-answers';
+import type { Permission } from './news';
 import { markKey, placeMarkKey, type Question } from './question';
 import { responseKey, tokenKey, type StoredEntries, type StoredEntry } from './stored-entries';
 
@@ -41,6 +51,13 @@ interface Candidate {
 }
 
 const ANYBODY: Reader = { grant: UNLIMITED_GRANT, text: '', sinceMs: -Infinity, ageMs: 0, expiresMs: Infinity };
+
+/** A token may read all of a peer's rows, or none. */
+const permissionOf =
+  ({ authorizer }: Grant, { place }: Question): Permission =>
+  ({ node, service }) =>
+    place?.includes('/') ||
+    (may(authorizer, toRead.node(node!)) && (!service || may(authorizer, toRead.service(service))));
 
 /** Finds the answer to a question among the entries of one cluster. */
 export class Recall {
@@ -114,7 +131,8 @@ export class Recall {
     const key = responseKey(question.secret, reader.text, question.request);
     const entry = question.isBlocking ? undefined : this.get(key);
     if (!entry) return undefined;
-    const read = (): string | undefined => this.newer.textOf(key, entry, question);
+    const read = (): string | undefined =>
+      this.newer.textOf(key, entry, question, permissionOf(reader.grant, question));
     return { revision: entry.revision ?? 0, confirmedMs: entry.confirmedMs, read };
   }
 

@@ -10,6 +10,7 @@ import {
   type ReadTables,
 } from '@tribune/state-store';
 import { decodedName } from '@tribune/tenancy';
+import type { RowChange } from './row-changes';
 import type { ShownRow } from './shown';
 
 /** A larger topic is not stored, because each of its changes would cost too much time. */
@@ -63,11 +64,29 @@ export function decodeTopics(stored: readonly StoredTopic[], wanted: readonly To
     );
     for (const { table, row } of gone) tables.table(table).remove(row);
   }
-  if (stored.length === wanted.length) return tables;
-  const kept = new Tables();
-  for (const topic of [SWITCH, ...wanted])
-    for (const { table, row } of topicSnapshot(tables, topic)) kept.table(table).put(row);
-  return kept;
+  return stored.length === wanted.length ? tables : copyOf(tables, wanted);
+}
+
+function copyOf(tables: ReadTables, topics: readonly Topic[]): Tables {
+  const copy = new Tables();
+  for (const topic of [SWITCH, ...topics])
+    for (const { table, row } of topicSnapshot(tables, topic)) copy.table(table).put(row);
+  return copy;
+}
+
+/** Returns a copy whose nodes, instances and checks have taken over their changes. */
+export function revisedRows(
+  tables: ReadTables,
+  topics: readonly Topic[],
+  changeOf: (row: ShownRow) => RowChange,
+): ReadTables {
+  const copy = copyOf(tables, topics);
+  for (const { table, row } of catalogRows(tables, topics)) {
+    const change = changeOf(row as ShownRow);
+    if (change.status === '') copy.table(table).remove(row);
+    else copy.table(table).put({ ...row, ...change } as typeof row);
+  }
+  return copy;
 }
 
 const catalogRows = (tables: ReadTables, topics: readonly Topic[]): Delta[] =>
