@@ -17,6 +17,8 @@ const EXHAUSTIVE = [
   /^acceptance\/test\/matrix\/(changes|large-values|limits|paths)\.int\./,
   /^simulator\/src\/agents\/(.*simulate-\w+|drills\/drills|former-faults|round\/round|scenarios\/components)\.test\./,
   /^simulator\/src\/agents\/scenarios\/(dns-staleness|grpc-applications|restart-in-outage|two-clusters)\.test\./,
+  /^simulator\/src\/agents\/scenarios\/(acl-mode|fair-shares|leased-checks|removals|restore|root-rotation)\.test\./,
+  /^simulator\/src\/agents\/scenarios\/(secondaries|stalls|stored-answers)\.test\./,
   /^simulator\/src\/(admission-faults|snapshot-faults|faults\/planted-bugs)\./,
 ];
 
