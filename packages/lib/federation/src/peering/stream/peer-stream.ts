@@ -15,6 +15,8 @@ const EXPORT_PAUSE_MS = 200;
 const SERVERS_MS = 15_000;
 /** For the other side to read that the peering is deleted. */
 const FAREWELL_MS = 2_000;
+/** A server that drops packets refuses no connection, so the dialer tries the next one after this time. */
+const ANSWER_MS = 10_000;
 /** A listed service that a stream has not brought after this time will not come. */
 const COMPLETE_MS = 30_000;
 
@@ -53,7 +55,7 @@ export class PeerStream {
   constructor(
     private readonly call: PeerCall,
     private readonly messages: IncomingMessages,
-    role: Role,
+    private readonly role: Role,
     private readonly ports: StreamPorts,
   ) {
     this.openedMs = ports.clock.monotonicMs();
@@ -142,6 +144,8 @@ export class PeerStream {
       const { sent, isSilent } = this.session.tick(clock.monotonicMs());
       this.send(sent);
       if (isSilent) this.fail(new Error('the peer has been silent for two minutes'));
+      if (this.role.kind === 'dialer' && !this.isAnswered && clock.monotonicMs() - this.openedMs >= ANSWER_MS)
+        this.fail(new Error('the peer has not answered within ten seconds'));
     }
   }
 

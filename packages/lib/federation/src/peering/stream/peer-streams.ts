@@ -115,7 +115,8 @@ export class PeerStreams {
   /** For the history, and for the other servers. */
   private async lost(id: string): Promise<void> {
     await sleep(this.ports.clock, LOST_MS);
-    if (this.open.has(id)) return;
+    // The dialer's next stream is open before the peer has answered.
+    if (this.heardMsOf(id) > 0) return;
     await this.markFailing(id, { wasAt: this.isOwn }).catch((error: unknown) =>
       this.ports.logger.warn('what is known of a peer was not stored', { error: messageOf(error) }),
     );
