@@ -153,6 +153,7 @@ test('a snapshot counts as the last one only when it is stored', async () => {
   const before = await saved();
   const flags = [`-aws-s3-endpoint=${endpoint}`, '-aws-access-key-id=key', '-aws-secret-access-key=x'];
   expect(await once(...flags, '-aws-s3-bucket=refusing')).toMatchObject({ code: 1 });
+  expect(await agent.run('upgrade', 'check')).toMatchObject({ code: 0 });
   expect(await saved()).toBe(before);
   expect(await once(...flags, '-aws-s3-bucket=backups')).toMatchObject({ code: 0 });
   expect(Number(await saved())).toBeGreaterThan(Number(before));

@@ -31,7 +31,8 @@ export async function stateOfCluster(client: HttpClient): Promise<DatacenterStat
   const directory = await mkdtemp(join(tmpdir(), 'tribune-migrate-'));
   try {
     const path = join(directory, 'state.snap');
-    await download(client, path);
+    // Otherwise it would count as the last backup.
+    await download(client, path, { pending: true });
     return await stateOfFile(path, 'the snapshot of the cluster');
   } finally {
     await rm(directory, { recursive: true, force: true });
