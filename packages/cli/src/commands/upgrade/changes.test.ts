@@ -180,6 +180,19 @@ test.each([
   [/^\[leases] .*: web\.$/, { commands: [leased()] }],
   [/^\[failover] .*: db\.$/, { commands: [query({ NearestN: 1 })] }],
   [/^\[query-tokens] .*: db\.$/, { commands: [query({}, 'secret')] }],
+  [
+    /^\[query-tokens] .*: one without a name for db\.$/,
+    {
+      commands: [
+        entry('prepared-query', 'id', {
+          ID: 'id',
+          Name: '',
+          Token: 'secret',
+          Service: { Service: 'db', Failover: {} },
+        }),
+      ],
+    },
+  ],
   [/^\[key-paths] .*"a\/\/9" and 1 more\.$/, { commands: '0123456789a'.split('').map((end) => key(`a//${end}`)) }],
   [
     /^\[approvals] .*: prod\.$/,
@@ -200,6 +213,17 @@ test('settings and objects that no step concerns get no note', () => {
   ];
   const cluster = { hcl, commands, server: { acls: '1' } };
   expect([inspect(cluster).local.problems, notes(cluster)]).toEqual([[], []]);
+});
+
+test('a server that already merges its files gets no finding for them, and learns its default policy', () => {
+  const files = {
+    'a.hcl': 'snapshot_agent { snapshot { retain = 3 } }',
+    'b.hcl': 'snapshot_agent { snapshot { stale = true } }',
+  };
+  const own = member('client', { role: 'consul', level: '9' });
+  const inspected = inspect({ files, members: [own], hcl: `${SERVER} ${acl('')}` });
+  expect(linesOf('find', inspected)).toEqual([]);
+  expect(linesOf('note', inspected)).toContainEqual(expect.stringMatching(/^\[acl-mode] .*This one has "allow"/));
 });
 
 test('the guide holds the level that the command names', () => {

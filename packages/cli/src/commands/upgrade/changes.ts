@@ -24,7 +24,7 @@ export const CHANGES: readonly Change[] = [
     name: 'validation',
     find: ({ local }) => local?.refusals.map((problem) => `"tribune validate" will fail: ${problem}`) ?? [],
   },
-  { name: 'acl-mode', find: serversWithoutAcls, note: () => [SAME_DEFAULT_POLICY] },
+  { name: 'acl-mode', find: serversWithoutAcls, note: ownDefaultPolicy },
   { name: 'address', find: changedAddress },
   {
     name: 'volumes',
@@ -51,6 +51,13 @@ function serversWithoutAcls({ running }: Inspected): readonly string[] {
   return open.length === servers.length
     ? []
     : open.map(({ name }) => `${name} lacks the ACLs of other servers. ${advice}.`);
+}
+
+/** No server of 0.6.0 tells the others its policy. */
+function ownDefaultPolicy({ local }: Inspected): readonly string[] {
+  const { mode, accessControl } = local?.config ?? {};
+  const own = mode === 'server' && accessControl?.isEnabled ? ` This one has "${accessControl.defaultPolicy}".` : '';
+  return [SAME_DEFAULT_POLICY + own];
 }
 
 function changedAddress({ running, local }: Inspected): readonly string[] {

@@ -1,6 +1,7 @@
 /** The changes that show in the configuration of an agent. */
 import type * as ConfigModule from '@tribune/config';
 import type { AgentConfig } from '@tribune/config';
+import { levelOf } from '@tribune/model';
 import type { TlsSettings } from '@tribune/platform';
 import { hasOtherTenants } from '@tribune/state-store';
 import { about, type Change, type Inspected } from './change';
@@ -87,7 +88,12 @@ export const SETTINGS: readonly Change[] = [
   },
 ];
 
-function mergedKeys({ local }: Inspected): readonly string[] {
+/** The releases with this level merge them. */
+const MERGING_LEVEL = 9;
+
+function mergedKeys({ local, running }: Inspected): readonly string[] {
+  const own = running.members.find(({ name, pool }) => pool === 'lan' && name === local?.config?.nodeName);
+  if (own && levelOf(own.tags) >= MERGING_LEVEL) return [];
   return MERGED_KEYS.flatMap((key) => {
     const sources = local?.sourcesOf(key) ?? [];
     const advice = 'Until now only the last one counted. Keep it in one of them';

@@ -115,7 +115,8 @@ const queriesWhere = ({ view }: Inspected, holds: (query: PreparedQuery) => bool
     .ofKind(PREPARED_QUERY)
     .map((row) => stored(row).query)
     .filter(holds)
-    .map(({ Name, ID }) => Name || ID);
+    // Whoever knows a query's ID can execute it.
+    .map(({ Name, Service }) => Name || `one without a name for ${Service.Service}`);
 
 function unknownDatacenters(inspected: Inspected): readonly string[] {
   // A template fills in `${…}` for each request.
