@@ -30,7 +30,8 @@ export const lock = command({
   exclusion. Setting a higher value switches to a semaphore allowing multiple
   holders to coordinate.
 
-  The prefix provided must have write privileges.`,
+  The prefix provided must have write privileges. The token also needs
+  session:write for the agent's node.`,
   api: 'server',
   flags: {
     'child-exit-code': toggle(

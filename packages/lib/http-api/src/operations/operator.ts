@@ -94,7 +94,10 @@ const raft = operations(COMMON, {
             SnapshotIndex: integer,
             DiskFreeBytes: described('Free space of the disk with the log', integer),
             DiskRequiredBytes: described('With less free space, the server rejects writes', integer),
-            MemoryFull: described('It refuses writes that add data, because its memory is nearly full', boolean),
+            MemoryFull: described(
+              "It refuses writes that add data, because the smallest server's memory is nearly full",
+              boolean,
+            ),
             CommitP99Ms: described(
               'From a command to its result: 99 of 100 took no longer in the last minute. Only on the leader',
               number,
