@@ -123,6 +123,7 @@ const DECODERS = [
   'lib/model/src/mesh-names.ts',
   'lib/protocol/src/grpc/',
   'lib/replica/src/stored/stored-rows.ts',
+  'lib/replica/src/stored/values.ts',
   'lib/replica/src/topic-leases.ts',
   'lib/state-store/src/encoding/',
   'lib/state-store/src/queries/overrides.ts',

@@ -18,7 +18,7 @@ export { placeOf, queryKey, type Filter, type Question } from './stored/question
 export type { ChangesOf, RowChange } from './stored/row-changes';
 export type { Recalled } from './stored/recall';
 export type { OutageRule, ServerResult } from './stored/outage-rule';
-export type { Details, ShownRow } from './stored/shown';
+export type { Details, ShownRow } from './stored/values';
 export type { StoredAnswers } from './stored/stored-answers';
 export { noServer, ReplicaError } from './topic-leases';
 export { jointPermit } from './tokens/joint-permit';

@@ -1,7 +1,7 @@
 import type { CheckServiceNode } from '@tribune/model';
 import { localName } from '@tribune/tenancy';
 import type { RowChange } from './row-changes';
-import type { ShownRow } from './shown';
+import type { ShownRow } from './values';
 
 /** What a query demands of its instances. */
 export interface Demands {

@@ -1,6 +1,7 @@
 import { localName } from '@tribune/tenancy';
 import type { Question } from './question';
-import { isCheck, keyOfMember, wholeIn, type Member, type Shown, type Value } from './shown';
+import { keyOfMember, wholeIn, type Member, type Shown } from './shown';
+import { isCheck, type Value } from './values';
 
 /** A stored answer, as far as it is compared with others. */
 export interface Compared {

@@ -1,18 +1,8 @@
 /** These functions find the rows of newer answers that an older one lacks, and would have now. */
 import type { Compared, NewerKnowledge } from './contradictions';
 import type { Question } from './question';
-import {
-  fieldsIn,
-  isCheck,
-  keyOfMember,
-  keyOfNode,
-  namesIn,
-  passingIn,
-  type Member,
-  type Shown,
-  type ShownRow,
-  type Value,
-} from './shown';
+import { keyOfMember, keyOfNode, passingIn, type Member, type Shown } from './shown';
+import { fieldsIn, isCheck, namesIn, type ShownRow, type Value } from './values';
 
 /** Returns whether the reader of an answer may read a row. */
 export type Permission = (row: ShownRow) => boolean;

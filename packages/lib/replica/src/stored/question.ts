@@ -2,7 +2,8 @@ import type { Topic } from '@tribune/protocol';
 import { topicKey } from '@tribune/state-store';
 import { tenantOf } from '@tribune/tenancy';
 import type { ChangesOf } from './row-changes';
-import { inPlace, type Member, type ShownRow } from './shown';
+import { inPlace, type Member } from './shown';
+import { type ShownRow } from './values';
 import { topicOfKey } from './stored-rows';
 
 /** What a token asks a client agent. */

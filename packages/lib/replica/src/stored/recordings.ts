@@ -1,7 +1,8 @@
 import { BoundedMap, type Clock } from '@tribune/platform';
 import type { TokenTopics } from '../tokens/token-topics';
 import type { Question } from './question';
-import { shownBy, type Shown, type ShownRow } from './shown';
+import { shownBy, type Shown } from './shown';
+import { type ShownRow } from './values';
 import { responseKey, tokenKey, type StoredEntries } from './stored-entries';
 
 /** A server's response to one token. */

@@ -1,6 +1,7 @@
 import { Conditions } from './conditions';
 import type { Contradictions } from './contradictions';
-import { fieldsIn, isCheck, keyOfRow, keyOfValue, type Details, type ShownRow, type Value } from './shown';
+import { keyOfRow } from './shown';
+import { fieldsIn, isCheck, keyOfValue, type Details, type ShownRow, type Value } from './values';
 
 /** The newest fields of a row that has changed. A check that is gone has an empty status. */
 export type RowChange = Details & Pick<ShownRow, 'address' | 'port' | 'tags' | 'status'>;

@@ -11,7 +11,7 @@ import {
 } from '@tribune/state-store';
 import { decodedName } from '@tribune/tenancy';
 import type { RowChange } from './row-changes';
-import type { ShownRow } from './shown';
+import type { ShownRow } from './values';
 
 /** A larger topic is not stored, because each of its changes would cost too much time. */
 const ROWS_MAX = 10_000;
