@@ -1,10 +1,11 @@
 /** These functions tell which nodes, instances and checks the response to a request has, so that it can be compared with other answers. */
 import { asksForPeer } from '@tribune/http-api';
 import type { Topic } from '@tribune/protocol';
-import { placeOf, type Filter, type Question } from '@tribune/replica';
+import { placeOf, type Question } from '@tribune/replica';
 import { topicKey } from '@tribune/state-store';
-import { inPartition, isInTenant, qualify } from '@tribune/tenancy';
+import { inPartition, qualify } from '@tribune/tenancy';
 import type { Call } from './call';
+import { filterOf } from './stored-filter';
 
 export const NOT_IN_KEY: ReadonlySet<string> = new Set(['index', 'wait', 'token', 'stale', 'max_stale', 'cached']);
 /** With any other parameter, nothing tells which instances a response lacks. */
@@ -44,19 +45,6 @@ function listingOf(call: Call, topic: Topic, place: string | undefined): Questio
   if (isFiltered || caller.isTenantUnknown || (place === undefined && (!topics || isPassing))) return undefined;
   return { topic, ...(topic.kind === 'node' ? { namespace: call.tenant.namespace } : { isPassing }) };
 }
-
-const filterOf = ({ route, tail, query, tenant }: Call): Filter => {
-  const state = route === '/v1/health/state/' && tail !== 'any' ? tail : undefined;
-  const wanted = route.endsWith('/service/') || route.endsWith('/connect/') ? query.all('tag') : [];
-  const hasTags = (tags: readonly string[]): boolean =>
-    wanted.every((one) => tags.some((tag) => tag.toLowerCase() === one.toLowerCase()));
-  return {
-    admits: ({ service, status, tags }) =>
-      (!service || isInTenant(tenant, service)) && (!state || status === state) && (!tags || hasTags(tags)),
-    isOpaque: query.has('filter') || query.has('node-meta'),
-    isOfHealth: query.has('passing') || query.get('filter').includes('Checks'),
-  };
-};
 
 type Coverage = Pick<Question, 'subject' | 'isOfProxies' | 'listing' | 'indexName' | 'shows' | 'filter'>;
 

@@ -30,6 +30,6 @@ export function printedDetails({ meta, taggedAddresses, weights, ports }: Detail
     Meta: meta,
     TaggedAddresses: addresses && mapped(addresses, ({ address, port }) => ({ Address: address, Port: port })),
     Weights: weights && { Passing: weights.passing, Warning: weights.warning },
-    Ports: ports?.map(({ name, port, isDefault }) => ({ Name: name, Port: port, Default: isDefault })) ?? null,
+    Ports: ports?.map(({ name, port, isDefault }) => ({ Name: name, Port: port, Default: isDefault })),
   };
 }

@@ -2,6 +2,7 @@
 import type { CheckServiceNode, Node } from '@tribune/model';
 import type { InstancesQuery, QueryExecution, QueryResponse, QueryResult, Revisioned } from '@tribune/protocol';
 import {
+  Conditions,
   encodeConditions,
   placeOf,
   queryKey,
@@ -85,13 +86,18 @@ const reviseQuery: Question['revise'] = (text, changesOf) => {
   return instances && JSON.stringify({ ...response, value: { ...value, instances } });
 };
 
-function rowsOfResult({ service, instances, datacenter, failovers }: QueryResult): readonly ShownRow[] {
-  // The result does not name its peer, so it is compared only with other results of its query.
-  if (datacenter === '') return [{ place: '/' }];
-  return [
-    { service: inDefaultTenant(service), place: failovers > 0 ? placeOf(datacenter) : undefined },
-    ...instances.flatMap(rowsOf),
-  ];
+function rowsOfResult({
+  service,
+  instances,
+  datacenter,
+  failovers,
+  conditions = '',
+}: QueryResult): readonly ShownRow[] {
+  const { peer } = new Conditions(conditions);
+  // Without the name of its peer, it is compared only with other results of its query.
+  if (datacenter === '' && peer === '') return [{ place: '/' }];
+  const place = peer ? placeOf('', peer) : failovers > 0 ? placeOf(datacenter) : undefined;
+  return [{ service: inDefaultTenant(service), place }, ...instances.flatMap(rowsOf)];
 }
 
 export function resultOfQuery({ query: name, limit, connect, datacenter }: QueryExecution): Asked<QueryResponse> {

@@ -13,7 +13,7 @@ export type { Leaf } from './leaf-certificates/leaf';
 export type { GivenResponse } from './stored/stored-answers';
 export type { Recording } from './stored/recordings';
 export { isDiscoveryTopic } from './stored/stored-rows';
-export { encodeConditions } from './stored/conditions';
+export { Conditions, encodeConditions } from './stored/conditions';
 export { placeOf, queryKey, type Filter, type Question } from './stored/question';
 export type { ChangesOf, RowChange } from './stored/row-changes';
 export type { Recalled } from './stored/recall';

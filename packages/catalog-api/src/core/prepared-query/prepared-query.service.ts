@@ -109,7 +109,7 @@ export class PreparedQueryService {
   }
 
   /** Returns what a client agent needs to keep a stored result up to date. */
-  conditionsOf({ query: { Service: service }, instances }: ExecutedQuery, { limit }: Execution): string {
+  conditionsOf({ query: { Service: service }, instances, peer }: ExecutedQuery, { limit }: Execution): string {
     const { tables, isPartial } = this.view;
     const name = serviceOf(service);
     // A partial view need not have the threshold.
@@ -118,6 +118,9 @@ export class PreparedQueryService {
       onlyPassing: service.OnlyPassing,
       tags: service.Tags ?? [],
       ignoredChecks: service.IgnoreCheckIDs ?? [],
+      nodeMeta: Object.keys(service.NodeMeta ?? {}),
+      serviceMeta: Object.keys(service.ServiceMeta ?? {}),
+      peer,
       findsOthers: mayProtect || limit > 0 || hasFailover(service) || service.SamenessGroup !== '',
     };
     return encodeConditions(demands, instances);

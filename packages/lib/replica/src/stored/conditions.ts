@@ -9,6 +9,11 @@ export interface Demands {
   /** A tag behind `!` must be missing. */
   readonly tags: readonly string[];
   readonly ignoredChecks: readonly string[];
+  /** The keys of the metadata that it compares. */
+  readonly nodeMeta?: readonly string[];
+  readonly serviceMeta?: readonly string[];
+  /** The instances are those of this peer. */
+  readonly peer?: string;
   /** The query can find instances that these demands do not select, as by a failover or a `ProtectionThreshold`. */
   readonly findsOthers: boolean;
 }
@@ -17,12 +22,12 @@ export interface Demands {
 const LENGTH_MAX = 2_048;
 
 /**
- * Encodes a query's demands for one result. Its reader need not be allowed to read the query, so the text has only the tags and checks
- * that the result shows. Each parameter allows a change, and the empty text allows none.
+ * Encodes a query's demands for one result. Its reader need not be allowed to read the query, so the text has only the tags, keys and
+ * checks that the result shows. Each parameter allows a change, and the empty text allows none.
  */
 export function encodeConditions(demands: Demands, instances: readonly CheckServiceNode[]): string {
   if (instances.length === 0) return '';
-  const { onlyPassing, tags, ignoredChecks, findsOthers } = demands;
+  const { onlyPassing, tags, ignoredChecks, findsOthers, nodeMeta = [], serviceMeta = [], peer } = demands;
   const shown = new Set(instances.flatMap(({ checks }) => checks.map(({ checkId }) => localName(checkId))));
   const ignored = ignoredChecks.filter((id) => shown.has(id));
   const forbidsTags = tags.some((tag) => tag.startsWith('!'));
@@ -32,6 +37,9 @@ export function encodeConditions(demands: Demands, instances: readonly CheckServ
     ...ignored.map((id) => ['ignore', id]),
     ['tags', forbidsTags ? 'fewer' : 'any'],
     ...tags.flatMap((tag) => (tag.startsWith('!') ? [] : [['keep', tag.toLowerCase()]])),
+    ...nodeMeta.map((key) => ['nodeMeta', key]),
+    ...serviceMeta.map((key) => ['serviceMeta', key]),
+    ...(peer ? [['peer', peer]] : []),
     ...(isAll ? [['all', 'true']] : []),
   ] as [string, string][]).toString();
   return text.length > LENGTH_MAX ? '' : text;
@@ -50,6 +58,10 @@ export class Conditions {
     return this.parameters.has('all');
   }
 
+  get peer(): string {
+    return this.parameters.get('peer') ?? '';
+  }
+
   /** @param newStatusOf returns the worst status of the checks that a node or instance has gained */
   select<Item extends readonly ShownRow[]>(
     items: readonly Item[],
@@ -65,7 +77,16 @@ export class Conditions {
       const { tags } = changeOf(row);
       return !tags || this.allowTags(lowerCased(row.tags ?? []), lowerCased(tags));
     };
-    return items.filter((rows) => rows.every(hasTags) && rows.every(isWell));
+    return items.filter((rows) =>
+      rows.every((row) => hasTags(row) && isWell(row) && this.allowMeta(row, changeOf(row))),
+    );
+  }
+
+  private allowMeta({ service, meta: before }: ShownRow, { meta: after = before }: RowChange): boolean {
+    const { parameters } = this;
+    const kept =
+      parameters.size > 0 ? parameters.getAll(service ? 'serviceMeta' : 'nodeMeta') : Object.keys(before ?? {});
+    return kept.every((key) => after?.[key] === before?.[key]);
   }
 
   private allowStatus(status: string | undefined): boolean {

@@ -1,7 +1,7 @@
 import { localName } from '@tribune/tenancy';
 import type { Question } from './question';
 import { keyOfMember, wholeIn, type Member, type Shown } from './shown';
-import { isCheck, type Value } from './values';
+import { hasOwnWanAddress, isCheck, isPeer, isTranslated, type Value } from './values';
 
 /** A stored answer, as far as it is compared with others. */
 export interface Compared {
@@ -30,27 +30,46 @@ export interface Contradictions {
 }
 
 /** Compares the answer to a question with what the agent has learned since. */
-export const contradictions = (older: Compared, newer: NewerKnowledge, question: Question): Contradictions => ({
-  values: changedValues(older, newer, question),
-  statuses: newChecks(older.shown, newer),
-  members: changedMembers(older, newer, question),
-});
+export function contradictions(older: Compared, newer: NewerKnowledge, question: Question): Contradictions {
+  const changes = changedValues(older, newer, question);
+  const mayTranslate = older.shown.place !== undefined && !isPeer(older.shown.place) && !question.isDns;
+  // Nothing tells which address such a row would have in this answer.
+  const lost = changes.filter(
+    ([own, newest]) =>
+      !isCheck(own) &&
+      (isTranslated(own) ||
+        isTranslated(newest) ||
+        (mayTranslate && hasOwnWanAddress(newest) && !hasOwnWanAddress(own))),
+  );
+  return {
+    values: new Map(changes.map(([, newest]) => [newest[0], newest])),
+    statuses: newChecks(older.shown, newer),
+    members: new Set([...changedMembers(older, newer, question), ...lost.map(([, [, , member = '']]) => member)]),
+  };
+}
 
+function hasChanged(own: Value, newest: Value, revision: number, isDns = false): boolean {
+  const [[, ownText, , ownIndex, ownDetails], [, text, , index = 0, details]] = [own, newest];
+  const isComparable = !isTranslated(own) && !isTranslated(newest);
+  if (details !== undefined && ownDetails !== undefined && details !== ownDetails) return true;
+  if (isComparable && text !== ownText) return true;
+  // DNS shows no other field.
+  return !(isDns && isComparable) && index > (ownIndex || revision);
+}
+
+/** Pairs each row that has changed with its newest value. */
 function changedValues(
   { shown, revision }: Compared,
   { answers }: NewerKnowledge,
   { isDns }: Question,
-): ReadonlyMap<string, Value> {
-  const values = new Map<string, Value>();
+): readonly (readonly [own: Value, newest: Value])[] {
+  const values: (readonly [Value, Value])[] = [];
   const undecided = new Map(shown.nodes.map((value) => [value[0], value]));
   const checks = Map.groupBy(shown.nodes.filter(isCheck), ([, , member]) => member);
   const decide = (newest: Value): void => {
-    const [key, text, , index = 0, details] = newest;
-    const own = undecided.get(key);
-    if (!own) return;
-    undecided.delete(key);
-    const hasOtherDetails = details !== undefined && (own[4] ?? details) !== details;
-    if (own[1] !== text || hasOtherDetails || (!isDns && index > (own[3] || revision))) values.set(key, newest);
+    const own = undecided.get(newest[0]);
+    undecided.delete(newest[0]);
+    if (own && hasChanged(own, newest, revision, isDns)) values.push([own, newest]);
   };
   for (const { shown: newer, isMerged } of answers) {
     newer.nodes.forEach(decide);

@@ -56,7 +56,7 @@ describe('a response of revision 10, and a later one', () => {
   const whole = (name) => [node(name), db(name), check(name)];
   const PROXY = { id: 'p', service: 'p', proxy: { DestinationServiceName: 'db' } };
   const OF_NODE = { checkId: 'serf', serviceId: '', serviceName: '' };
-  const filter = (fields) => ({ filter: { admits: () => true, isOfHealth: true, ...fields } });
+  const filter = (fields) => ({ filter: { admits: () => true, selects: () => true, ...fields } });
 
   test.each([
     ['the same rows', {}, whole('a'), true],
@@ -72,7 +72,7 @@ describe('a response of revision 10, and a later one', () => {
     ['a change that the filter leaves out', filter({ admits: () => false }), [db('b', {}, 11)], true],
     ['the end of a maintenance', filter(), whole('b'), false],
     ['an instance that is still failing', filter(), [node('b'), db('b'), check('b', { status: 'warning' })], true],
-    ['an instance that an expression may have left out', filter({ isOpaque: true }), whole('b'), true],
+    ['an instance that an expression leaves out', filter({ selects: () => false }), whole('b'), true],
     ['a new proxy', { isOfProxies: true }, [db('b', PROXY, 11)], false],
     ['a new proxy, for the instances', {}, [db('b', PROXY, 11)], true],
     ['a new passing check', { shows: 'checks' }, [check('a', { checkId: 'new' }, 11)], false],
@@ -87,6 +87,25 @@ describe('a response of revision 10, and a later one', () => {
     const mayRead = (row) => row.node !== 'hidden';
     const text = new NewerAnswers(entries, '').textOf('response/1', entries.get('response/1'), question, mayRead);
     expect(text).toBe(isGiven ? 'text' : undefined);
+  });
+
+  test.each([
+    ["another copy of a peer's node", '/far', [node('a'), node('a', {}, 11)], true],
+    [
+      'an unchanged translated address',
+      'dc2',
+      [{ ...node('a'), address: 'wan', mayBeTranslated: true }, node('a')],
+      true,
+    ],
+    ['a changed translated address', 'dc2', [{ ...node('a'), mayBeTranslated: true }, node('a', {}, 11)], false],
+    ['a new address for the WAN', 'dc2', [node('a'), node('a', { taggedAddresses: { wan: 'wan' } }, 11)], false],
+  ])('%s', (_, place, nodes, isKept) => {
+    const entries = new StoredEntries({ scope: '', ageMsMax: 9 }, { clock: { wallMs: () => 1 } });
+    nodes.forEach((one, time) => entries.put(`response/${time}`, 'text', time, 10, () => shownBy([one], { place })));
+    const revise = (_text, changesOf) => (changesOf([[nodes[0]]])[0] ? 'revised' : 'empty');
+    const question = { topics: [], place, shows: 'selection', revise };
+    const text = new NewerAnswers(entries, '').textOf('response/0', entries.get('response/0'), question, () => true);
+    expect(text).toBe(isKept ? 'text' : 'empty');
   });
 
   test('rows take over newer fields for DNS, but not for HTTP', () => {

@@ -6,6 +6,7 @@ import { hasNews, isOfKind, type Permission } from './news';
 import { knowledgeAbout } from './other-places';
 import { listingKeys, type Question } from './question';
 import { changeIn, changesBy } from './row-changes';
+import { narrowing } from './scope';
 import { includes, shownBy, type Member, type Shown } from './shown';
 import type { StoredEntries, StoredEntry } from './stored-entries';
 import { decodeTopics, encodeTopic, revisedRows, rowsIn, topicOfKey, type StoredTopic } from './stored-rows';
@@ -56,9 +57,10 @@ export class NewerAnswers {
       const timeAt = (mark: string): number => this.entries.indexAt(this.prefix + mark);
       // The result of a failover has no index of the place that it comes from.
       const older = { shown, revision: shown.place === question.place ? revision : 0 };
-      const newer = shown.place
+      const known = shown.place
         ? { ...knowledgeAbout(shown, later, timeAt), since: confirmedMs }
         : this.knowledgeSince(older.revision, false);
+      const newer = narrowed(known, shown, question);
       // An answer about a subject must have all its members, and others are of use without some.
       const isWhole = !question.revise || question.subject !== undefined || question.topics.length > 0;
       const outdated = contradictions(older, newer, question);
@@ -73,7 +75,8 @@ export class NewerAnswers {
     const { topics, isDns, shows } = question;
     const revision = Math.min(...topics.map((topic) => this.revisionOf(topic)));
     const rows = rowsIn(tables, topics).filter((row) => isOfKind(question, row));
-    const [older, newer] = [{ shown: shownBy(rows, { shows }), revision }, this.knowledgeSince(revision, true)];
+    const older = { shown: shownBy(rows, { shows }), revision };
+    const newer = narrowed(this.knowledgeSince(revision, true), older.shown, question);
     const outdated = contradictions(older, newer, question);
     if (!keepsMembers(outdated) || hasNews(older, newer, question, () => true)) return undefined;
     if (outdated.values.size === 0) return tables;
@@ -163,7 +166,17 @@ export class NewerAnswers {
   }
 }
 
-/** Over DNS, a result does not name its peer. */
+function narrowed(knowledge: NewerKnowledge, own: Shown, question: Question): NewerKnowledge {
+  const narrow = narrowing(
+    own,
+    knowledge.answers.map(({ shown }) => shown),
+    question,
+  );
+  const answers = knowledge.answers.map((one) => ({ ...one, shown: narrow(one.shown) }));
+  return { ...knowledge, answers: answers.filter(({ shown }) => shown.members!.length > 0 || shown.query) };
+}
+
+/** Over DNS, an empty result does not name its peer. */
 const originOf = ({ place }: Shown): string | undefined => place?.replace(/\/.*/s, '/');
 
 const keepsMembers = ({ statuses, members }: Contradictions): boolean => statuses.size + members.size === 0;

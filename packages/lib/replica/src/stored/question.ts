@@ -54,10 +54,8 @@ export interface Question {
 export interface Filter {
   /** Returns false for a row that the answer cannot have. It gets the names, the status, and the instance's tags if they are known. */
   readonly admits: (row: ShownRow) => boolean;
-  /** It can also leave out what it admits. */
-  readonly isOpaque: boolean;
-  /** It leaves out instances for their checks. */
-  readonly isOfHealth: boolean;
+  /** It exists if instances are left out for their checks. Returns false if this passing one is left out nevertheless. */
+  readonly selects?: ((node: ShownRow, instance: ShownRow, checks: readonly ShownRow[]) => boolean) | undefined;
 }
 
 /** Returns the key of the highest index that the agent has passed on for a topic. No entry from before that index is served. */

@@ -16,6 +16,7 @@ import { NewerAnswers } from './newer-answers';
 import type { Permission } from './news';
 import { markKey, placeMarkKey, type Question } from './question';
 import { responseKey, tokenKey, type StoredEntries, type StoredEntry } from './stored-entries';
+import { isPeer } from './values';
 
 /** Something that was stored, and that a token may get now. */
 export interface Recalled {
@@ -56,8 +57,7 @@ const ANYBODY: Reader = { grant: UNLIMITED_GRANT, text: '', sinceMs: -Infinity, 
 const permissionOf =
   ({ authorizer }: Grant, { place }: Question): Permission =>
   ({ node, service }) =>
-    place?.includes('/') ||
-    (may(authorizer, toRead.node(node!)) && (!service || may(authorizer, toRead.service(service))));
+    isPeer(place) || (may(authorizer, toRead.node(node!)) && (!service || may(authorizer, toRead.service(service))));
 
 /** Finds the answer to a question among the entries of one cluster. */
 export class Recall {

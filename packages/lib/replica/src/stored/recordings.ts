@@ -32,7 +32,6 @@ interface Pending {
   readonly request: string;
   readonly place: Question['place'];
   readonly shows: Question['shows'];
-  readonly lacksIndex: boolean | undefined;
   readonly response: RecordedResponse;
   readonly isVolatile: boolean;
   /** The permissions with which the token has got it. */
@@ -71,7 +70,7 @@ export class Recordings {
     private readonly parts: RecordingsParts,
   ) {}
 
-  add({ secret, request, place, shows, isDns }: Question, response: RecordedResponse): Recording {
+  add({ secret, request, place, shows }: Question, response: RecordedResponse): Recording {
     const { permits, clock, follow } = this.parts;
     const terms = permits.hasAcls ? permits.termsOf(secret) : '';
     const isVolatile = response.isVolatile === true && this.pending.get(idOf(secret, request))?.isVolatile !== false;
@@ -80,7 +79,6 @@ export class Recordings {
       request,
       place,
       shows,
-      lacksIndex: isDns || shows === 'selection',
       response,
       isVolatile,
       terms,
@@ -133,14 +131,14 @@ export class Recordings {
   }
 
   private copy(one: Pending): void {
-    const { secret, request, response, hasChanged, confirmedMs, revision, lacksIndex } = one;
+    const { secret, request, response, hasChanged, confirmedMs, revision } = one;
     const { rows, query } = response;
     one.terms ??= this.parts.permits.termsOf(secret);
     if (one.terms === undefined) return this.entries.delete(this.keyOf(secret, request));
     const key = (one.key ??= responseKey(secret, one.terms, request));
     const text = hasChanged ? response.encode() : this.entries.get(key)?.text;
     one.hasChanged = false;
-    const show = rows && ((): Shown => ({ ...shownBy(rows(), one), query, lacksIndex }));
+    const show = rows && ((): Shown => ({ ...shownBy(rows(), one), query }));
     if (one.isVolatile && text !== undefined) this.entries.putVolatile(key, text, confirmedMs, revision, show);
     else this.entries.put(key, text, confirmedMs, revision, show);
   }

@@ -17,8 +17,6 @@ export interface Shown {
   readonly members?: readonly Member[];
   /** The services of its proxies, each with its destination. */
   readonly proxies?: readonly (readonly [string, string])[];
-  /** It does not come with the index of its service, which also rises when a check is removed. */
-  readonly lacksIndex?: boolean | undefined;
   /** It is about this other datacenter or peer. */
   readonly place?: string | undefined;
   /** It is the whole result of this prepared query. */
@@ -48,7 +46,7 @@ export function shownBy(
     if (destination) proxies.set(service.toLowerCase(), destination.toLowerCase());
     const key = keyOfRow(row);
     members.set(key, memberOf(row, members.get(key)));
-    const value = place && row.mayBeTranslated ? undefined : valueOf(row, key);
+    const value = valueOf(row, key, place);
     if (value) nodes.set(value[0], value);
   }
   const hasChecks = shows === undefined || shows === 'selection';

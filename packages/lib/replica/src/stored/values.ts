@@ -31,7 +31,7 @@ export interface ShownRow extends Details {
 
 /**
  * One row. Its text is the address of a node, the address, port and tags of an instance, or the status of a check, which has no details.
- * Older files have only the first two elements, and the member of a check.
+ * The text is empty for an address that may be translated. Older files have only the first two elements, and the member of a check.
  */
 export type Value = readonly [key: string, text: string, member?: string, modifyIndex?: number, details?: string];
 
@@ -43,9 +43,9 @@ export const keyOfValue = ({ node, id, service, checkId, serviceName = '' }: Sho
   JSON.stringify(service ? [node, service, id] : checkId ? [node, serviceName, '', checkId] : [node]);
 
 /** Returns the names that the key of a value consists of. */
-export function namesIn([key]: Value): Pick<ShownRow, 'node' | 'service' | 'checkId'> {
-  const [node, service, , checkId] = JSON.parse(key) as readonly string[];
-  return { node: decodedName(node!), service: service ? decodedName(service) : undefined, checkId };
+export function namesIn([key]: Value): Pick<ShownRow, 'node' | 'service' | 'id' | 'checkId'> {
+  const [node, service, id, checkId] = JSON.parse(key) as readonly string[];
+  return { node: decodedName(node!), service: service ? decodedName(service) : undefined, id, checkId };
 }
 
 export const isCheck = ([, , member, , details]: Value): boolean => member !== undefined && details === undefined;
@@ -54,9 +54,18 @@ export const isCheck = ([, , member, , details]: Value): boolean => member !== u
 export function fieldsIn(value: Value): Details & Pick<ShownRow, 'address' | 'port' | 'tags'> {
   const [, text, , , details] = value;
   const isInstance = namesIn(value).service !== undefined;
-  const [address, port, tags] = isInstance ? (JSON.parse(text) as [string, number, readonly string[]]) : [text];
+  const [address, port, tags] = isInstance && text ? (JSON.parse(text) as [string, number, readonly string[]]) : [text];
   const rest = details && { ...(isInstance ? NO_INSTANCE_DETAILS : NO_DETAILS), ...(JSON.parse(details) as Details) };
   return { address, ...(isInstance && { port, tags }), ...rest };
+}
+
+export const isTranslated = (value: Value): boolean => value[1] === '' && !isCheck(value);
+
+/** Returns whether `translate_wan_addrs` would change its address or port. */
+export function hasOwnWanAddress(value: Value): boolean {
+  const { address, port, taggedAddresses } = fieldsIn(value);
+  const wan = taggedAddresses?.['wan'];
+  return typeof wan === 'object' ? wan.address !== address || wan.port !== port : Boolean(wan) && wan !== address;
 }
 
 const NO_DETAILS: Details = { meta: null, taggedAddresses: null };
@@ -80,10 +89,16 @@ const encodeDetails = ({ meta, taggedAddresses, weights, ports }: Details): stri
     ports: ports?.length ? ports.map(sorted) : undefined,
   });
 
-export function valueOf(row: ShownRow, member: string): Value | undefined {
-  const { service, checkId, address, status, modifyIndex = 0 } = row;
+/** @param place the other datacenter or the peer that the row is from */
+export function valueOf(row: ShownRow, member: string, place: string | undefined): Value | undefined {
+  const { service, serviceId, checkId, address, status } = row;
   const text = service ? JSON.stringify([address ?? '', row.port ?? 0, row.tags ?? []]) : checkId ? status : address;
   if (text === undefined) return undefined;
+  // Each imported service has its own copy of a node and its checks, with other indexes.
+  const index = isPeer(place) && !service && !serviceId ? 0 : (row.modifyIndex ?? 0);
   const key = keyOfValue(row);
-  return checkId ? [key, text, member, modifyIndex] : [key, text, member, modifyIndex, encodeDetails(row)];
+  if (checkId) return [key, text, member, index];
+  return [key, place && !isPeer(place) && row.mayBeTranslated ? '' : text, member, index, encodeDetails(row)];
 }
+
+export const isPeer = (place: string | undefined): boolean => place?.includes('/') === true;

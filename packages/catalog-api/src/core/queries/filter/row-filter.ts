@@ -51,6 +51,15 @@ export class RowFilter {
     return at === rows.length ? kept : this.selectRest(rows, at, toJson, run, kept);
   }
 
+  /** Returns false only if a cheap test rules the row out. */
+  mayMatch(json: object): boolean {
+    try {
+      return this.test?.(json) !== false;
+    } catch {
+      return true;
+    }
+  }
+
   private async selectRest<T>(
     rows: readonly T[],
     from: number,

@@ -153,6 +153,8 @@ const SELECTIONS = [
   [{ Tags: ['canary'] }, [], FAILS],
   [{ IgnoreCheckIDs: ['up'], status: 'critical' }, [CHANGES['removed check']], OLD],
   [{}, REPLACED, FAILS],
+  [{}, [CHANGES.metadata], OLD],
+  [{ ServiceMeta: { v: '1' } }, [CHANGES.metadata], 'none'],
   [{ Tags: ['later'] }, [register({ Service: { ...PRIMARY, Tags: ['later'] } })], FAILS],
 ];
 
@@ -168,7 +170,7 @@ test.each([...SELECTIONS.map((row) => [...row, false]), [{ IgnoreCheckIDs: ['up'
           line,
           isBare ? JSON.parse(JSON.stringify(body, (key, value) => (key === 'Namespace' ? undefined : value))) : body,
         );
-      await write(...register({ Service: PRIMARY, ...check('up', status) }));
+      await write(...register({ Service: { ...PRIMARY, Meta: { v: '1' } }, ...check('up', status) }));
       if (hasSpare) await write(...REPLACED[1]);
       await write('POST /query', { Name: 'q', Service: { Service: 'db', Namespace: NAMESPACE, ...conditions } });
       if (threshold)
