@@ -50,11 +50,11 @@ export class AgentRegistration implements Registrar {
     return this.put(`/v1/agent/service/maintenance/${pathOf(this.id)}`, { query }, isRepeatable);
   }
 
-  async release(drainMs: number): Promise<void> {
+  async release(drainMs: number, signal?: AbortSignal): Promise<void> {
     if (drainMs > 0) await this.suspend('The process is shutting down', true);
     await pause(drainMs);
     // 404: the agent has removed it already.
-    await this.put(`/v1/agent/service/deregister/${pathOf(this.id)}`, { accepts: [404] });
+    await this.put(`/v1/agent/service/deregister/${pathOf(this.id)}`, { accepts: [404], signal, ofRequest: signal });
   }
 
   private get checkId(): string {

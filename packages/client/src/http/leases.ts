@@ -22,9 +22,9 @@ export const leaseCalls = (requests: Requests): LeaseCalls => ({
     const body = JSON.stringify({ Maintenance: reason === undefined ? null : true, Reason: reason ?? null });
     return requests.send(`/v1/catalog/instance/${LEASED_NODE}/${pathOf(id)}`, { method: 'PUT', body });
   },
-  release({ id, lease }, drainMs) {
+  release({ id, lease }, drainMs, signal) {
     const query = { lease, drain: drainMs > 0 && `${drainMs}ms` };
-    return requests.send(`/v1/lease/release/${pathOf(id)}`, { method: 'PUT', query });
+    return requests.send(`/v1/lease/release/${pathOf(id)}`, { method: 'PUT', query, signal });
   },
 });
 

@@ -65,9 +65,9 @@ export class Lease implements Registrar {
     return retried(settings, () => leases.suspend(this.held, reason));
   }
 
-  async release(drainMs: number): Promise<void> {
+  async release(drainMs: number, signal?: AbortSignal): Promise<void> {
     const { settings, leases } = this.transport;
-    await retried(settings, () => leases.release(this.held, drainMs), { isRepeatable: true }).catch(
+    await retried(settings, () => leases.release(this.held, drainMs, signal), { isRepeatable: true, signal }).catch(
       (error: unknown) => {
         if (!isTaken(error) && (error as TribuneError).code !== 'NOT_FOUND') throw error;
       },

@@ -23,5 +23,5 @@ export interface Registrar {
   /** With a reason, the instance gets no requests; without, it gets them again. */
   suspend(reason: string | undefined): Promise<unknown>;
   /** The instance gets no new requests, and is gone after `drainMs`. */
-  release(drainMs: number): Promise<unknown>;
+  release(drainMs: number, signal?: AbortSignal): Promise<unknown>;
 }

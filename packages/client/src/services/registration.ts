@@ -19,7 +19,10 @@ export interface RegisterOptions extends ServiceDefinition {
    * `false`: it belongs to the agent that answers, which needs HTTP and is the only way that Consul has. Default: a lease where there are any.
    */
   readonly lease?: { readonly ttlMs?: number } | false;
-  /** Ends the attempt to register. A request on its way gets two seconds more, and the instance is removed if that succeeds. */
+  /**
+   * Ends the attempt to register. A request on its way gets two seconds more. If it succeeds, the instance is removed, and a predecessor
+   * with its `id` registers again at its next renewal. If the agent does not respond, the instance can stay until its TTL ends.
+   */
   readonly signal?: AbortSignal;
 }
 
@@ -34,6 +37,7 @@ async function registerUntil(
   signal: AbortSignal | undefined,
   registrar: Registrar,
   definition: ServiceDefinition,
+  onWarning: (error: Error) => void,
 ): Promise<void> {
   signal?.throwIfAborted();
   const request = new AbortController();
@@ -44,7 +48,7 @@ async function registerUntil(
   } finally {
     signal?.removeEventListener('abort', giveUp);
   }
-  if (signal?.aborted) await registrar.release(0);
+  if (signal?.aborted) await registrar.release(0, AbortSignal.timeout(ANSWER_MS)).catch(onWarning);
   signal?.throwIfAborted();
 }
 
@@ -79,7 +83,7 @@ export class Registration {
     const definition = { id, ...others };
     checkDefinition(definition);
     const start = async (registrar: Registrar): Promise<Registration> => {
-      await registerUntil(signal, registrar, definition);
+      await registerUntil(signal, registrar, definition, transport.settings.onWarning);
       return new Registration(registrar, definition, id, ttlMs / 3, transport.settings.onWarning);
     };
     if (lease !== false)

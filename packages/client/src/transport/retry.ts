@@ -43,5 +43,6 @@ export async function retried<T>(
       if (performance.now() >= endMs || !(isDeferred(error) || (isRepeatable && isWorthRepeating(error)))) throw error;
     }
     if (count % addresses.length === 0) await backoff.pause(signal);
+    signal?.throwIfAborted();
   }
 }

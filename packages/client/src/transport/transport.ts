@@ -102,5 +102,5 @@ export interface LeaseCalls {
   register(registration: LeaseRegistration, signal?: AbortSignal): Promise<LeasedInstance>;
   renew(key: LeaseKey, copy: RenewalCopy): Promise<LeasedInstance>;
   suspend(key: LeaseKey, reason: string | undefined): Promise<unknown>;
-  release(key: LeaseKey, drainMs: number): Promise<unknown>;
+  release(key: LeaseKey, drainMs: number, signal?: AbortSignal): Promise<unknown>;
 }

@@ -10,7 +10,8 @@ export const leaseCalls = (leases: Calls<'leases'>): LeaseCalls => ({
   renew: ({ id, lease }, { number: copy, signal }) =>
     leases.send('renew', { id, lease }, { copy, signal }).then(instanceFrom),
   suspend: ({ id, lease }, reason) => leases.send('suspend', { id, lease, reason }),
-  release: ({ id, lease }, drainMs) => leases.send('release', { id, lease, drainMs: Math.ceil(drainMs) }),
+  release: ({ id, lease }, drainMs, signal) =>
+    leases.send('release', { id, lease, drainMs: Math.ceil(drainMs) }, { signal }),
 });
 
 const instanceFrom = ({ modifyIndex, ...instance }: Instance): LeasedInstance => ({
