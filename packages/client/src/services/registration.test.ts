@@ -23,7 +23,9 @@ test('an aborted registration ends with its reason, although its removal gets no
     },
   };
   await expect(register(leases, ending.signal, onWarning)).rejects.toBe(REASON);
-  expect(onWarning.mock.calls).toEqual([[new Error('too late')]]);
+  expect(onWarning.mock.calls).toMatchObject([
+    [{ message: expect.stringMatching(/^Could not remove web-/), cause: { message: 'too late' } }],
+  ]);
 });
 
 test('an abort between two attempts sends no further one', async () => {

@@ -48,7 +48,9 @@ async function registerUntil(
   } finally {
     signal?.removeEventListener('abort', giveUp);
   }
-  if (signal?.aborted) await registrar.release(0, AbortSignal.timeout(ANSWER_MS)).catch(onWarning);
+  const warn = (cause: unknown): void =>
+    onWarning(new Error(`Could not remove ${definition.id} after its registration was aborted`, { cause }));
+  if (signal?.aborted) await registrar.release(0, AbortSignal.timeout(ANSWER_MS)).catch(warn);
   signal?.throwIfAborted();
 }
 
