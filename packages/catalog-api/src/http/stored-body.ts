@@ -53,7 +53,7 @@ function changed(record: Fields, change: RowChange = {}): Fields {
   if (status !== undefined) return { ...record, Status: status, Output: '' };
   if (address === undefined) return record;
   const details = weights
-    ? { ...printedDetails(change), ...(!change.ports && 'Ports' in record && { Ports: null }) }
+    ? printedDetails(change)
     : meta !== undefined && { Meta: meta, TaggedAddresses: taggedAddresses };
   return { ...record, Address: address, ...(tags && { Port: port, Tags: tags }), ...details };
 }

@@ -5,14 +5,14 @@ import type { Filter, ShownRow } from '@tribune/replica';
 import { metaTest } from '@tribune/state-store';
 import { isInTenant } from '@tribune/tenancy';
 import { RowFilter } from '../core/queries/filter/row-filter';
-import { nodeMetaOf } from './areas/catalog/query-parameters';
 import type { Call } from './call';
+import { nodeMetaOf } from './node-meta';
 
 const OF_HEALTH = /^\/v1\/health\/(service|connect|ingress)\/$/;
 const OF_TAGS = /\/(service|connect|ingress)\/$/;
-/** A stored row lacks the field of such a selector. */
+/** A stored row lacks these fields. A selector has several spellings, so their names count anywhere in a filter. */
 const UNKNOWN_FIELD =
-  /\b(Node\.(ID|Datacenter|Locality|Partition|PeerName)|Service\.(Kind|Proxy|Connect|SocketPath|EnableTagOverride|Locality|PeerName)|Checks\.(?!(CheckID|Status)\b)\w+)\b/;
+  /\b(Node\W+ID|Datacenter|Locality|PeerName|Kind|Proxy|Connect|SocketPath|EnableTagOverride|Name|Notes|Output|Type|Definition|Interval|Timeout|ExposedPort|Service(ID|Name|Tags)|\w+Index)\b/;
 
 export function filterOf(call: Call): Filter {
   const { route, tail, query, tenant } = call;
@@ -36,7 +36,8 @@ function mayMatch(
   checks: readonly ShownRow[],
 ): boolean {
   const text = query.get('filter');
-  if (text === '' || UNKNOWN_FIELD.test(text)) return true;
+  const isTranslated = (node.mayBeTranslated || instance.mayBeTranslated) && /Address|Port/.test(text);
+  if (text === '' || isTranslated || UNKNOWN_FIELD.test(text)) return true;
   const row = {
     node: { ...nodeRecord.zero, ...node },
     service: { ...instanceRecord.zero, ...instance },

@@ -1,4 +1,3 @@
-import { localName } from '@tribune/tenancy';
 import type { Question } from './question';
 import { keyOfMember, wholeIn, type Member, type Shown } from './shown';
 import { hasOwnWanAddress, isCheck, isPeer, isTranslated, type Value } from './values';
@@ -25,7 +24,7 @@ export interface Contradictions {
   readonly values: ReadonlyMap<string, Value>;
   /** The worst status of the new checks that do not pass, by the keys of their members. */
   readonly statuses: ReadonlyMap<string, string>;
-  /** The keys of the members that are gone, or that a selection may now have. */
+  /** The keys of the members that are gone. */
   readonly members: ReadonlySet<string>;
 }
 
@@ -102,9 +101,6 @@ function changedMembers(
 ): ReadonlySet<string> {
   const members = new Set<string>();
   const own = new Map(shown.members?.map((member) => [keyOfMember(member), member]));
-  const selected = new Set(
-    question.shows === 'selection' ? shown.services.map((one) => localName(one).toLowerCase()) : [],
-  );
   // An instance is gone for good if another service has its ID.
   const seenAt = new Map<string, number>();
   for (const newer of answers)
@@ -113,7 +109,6 @@ function changedMembers(
       const known = own.get(key);
       const [, , service] = member;
       if (known && !seenAt.has(key)) seenAt.set(key, known[2] === service ? newer.position : -Infinity);
-      if (!known && selected.has(localName(service))) members.add(key);
     }
   const executedAt = (question.query && answers.find((one) => one.shown.query === question.query)?.position) || 0;
   for (const [key, member] of own)

@@ -2,7 +2,7 @@ import { BoundedMap, declareSize } from '@tribune/platform';
 import type { Topic } from '@tribune/protocol';
 import { nodeServices, serviceIndex, topicKey, type ReadTables } from '@tribune/state-store';
 import { contradictions, type Contradictions, type NewerKnowledge } from './contradictions';
-import { hasNews, isOfKind, type Permission } from './news';
+import { hasCandidates, hasNews, isOfKind, type Permission } from './news';
 import { knowledgeAbout } from './other-places';
 import { listingKeys, type Question } from './question';
 import { changeIn, changesBy } from './row-changes';
@@ -67,7 +67,8 @@ export class NewerAnswers {
       const isCovered = question.coveredBy?.(text);
       const counts: Permission = (row) => mayRead(row) && !isCovered?.(row);
       if (isWhole && (!keepsMembers(outdated) || hasNews(older, newer, question, counts))) return undefined;
-      return areNone(outdated) ? text : question.revise?.(text, changesBy(outdated));
+      const others = question.shows === 'selection' && hasCandidates(older, newer, mayRead);
+      return areNone(outdated) && !others ? text : question.revise?.(text, changesBy(outdated, others));
     });
   }
 

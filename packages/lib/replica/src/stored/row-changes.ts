@@ -15,16 +15,15 @@ export type ChangesOf = (
   conditions?: string,
 ) => readonly (readonly RowChange[] | undefined)[] | undefined;
 
-/** Brings a response up to date. */
+/** Brings a response up to date. `hasOthers`: it may have further instances now. */
 export const changesBy =
-  ({ values, statuses, members }: Contradictions): ChangesOf =>
+  ({ values, statuses, members }: Contradictions, hasOthers: boolean): ChangesOf =>
   (items, encoded) => {
     const changed = (row: ShownRow): RowChange => changeIn(values, row);
     const present = items.filter((rows) => !rows.some((row) => members.has(keyOfRow(row))));
     const conditions = encoded === undefined ? undefined : new Conditions(encoded);
     const left = new Set(conditions?.select(present, changed, (row) => statuses.get(keyOfRow(row))) ?? present);
-    const hasOthers = (): boolean => !members.isSubsetOf(new Set(items.flat().map(keyOfRow)));
-    if (conditions && left.size === 0 && (!conditions.areAll || hasOthers())) return undefined;
+    if (conditions && left.size === 0 && (!conditions.areAll || hasOthers)) return undefined;
     return items.map((rows) => (left.has(rows) ? rows.map(changed) : undefined));
   };
 

@@ -31,7 +31,7 @@ export interface ShownRow extends Details {
 
 /**
  * One row. Its text is the address of a node, the address, port and tags of an instance, or the status of a check, which has no details.
- * The text is empty for an address that may be translated. Older files have only the first two elements, and the member of a check.
+ * A line break precedes the text if its address may be translated. Older files have only the first two elements, and the member of a check.
  */
 export type Value = readonly [key: string, text: string, member?: string, modifyIndex?: number, details?: string];
 
@@ -48,18 +48,21 @@ export function namesIn([key]: Value): Pick<ShownRow, 'node' | 'service' | 'id' 
   return { node: decodedName(node!), service: service ? decodedName(service) : undefined, id, checkId };
 }
 
+const TRANSLATED = '\n';
+
 export const isCheck = ([, , member, , details]: Value): boolean => member !== undefined && details === undefined;
 
 /** Returns the fields of a node or an instance that a value has. */
 export function fieldsIn(value: Value): Details & Pick<ShownRow, 'address' | 'port' | 'tags'> {
-  const [, text, , , details] = value;
+  const [, marked, , , details] = value;
+  const text = isTranslated(value) ? marked.slice(TRANSLATED.length) : marked;
   const isInstance = namesIn(value).service !== undefined;
-  const [address, port, tags] = isInstance && text ? (JSON.parse(text) as [string, number, readonly string[]]) : [text];
+  const [address, port, tags] = isInstance ? (JSON.parse(text) as [string, number, readonly string[]]) : [text];
   const rest = details && { ...(isInstance ? NO_INSTANCE_DETAILS : NO_DETAILS), ...(JSON.parse(details) as Details) };
   return { address, ...(isInstance && { port, tags }), ...rest };
 }
 
-export const isTranslated = (value: Value): boolean => value[1] === '' && !isCheck(value);
+export const isTranslated = (value: Value): boolean => value[1].startsWith(TRANSLATED);
 
 /** Returns whether `translate_wan_addrs` would change its address or port. */
 export function hasOwnWanAddress(value: Value): boolean {
@@ -98,7 +101,13 @@ export function valueOf(row: ShownRow, member: string, place: string | undefined
   const index = isPeer(place) && !service && !serviceId ? 0 : (row.modifyIndex ?? 0);
   const key = keyOfValue(row);
   if (checkId) return [key, text, member, index];
-  return [key, place && !isPeer(place) && row.mayBeTranslated ? '' : text, member, index, encodeDetails(row)];
+  return [
+    key,
+    place && !isPeer(place) && row.mayBeTranslated ? TRANSLATED + text : text,
+    member,
+    index,
+    encodeDetails(row),
+  ];
 }
 
 export const isPeer = (place: string | undefined): boolean => place?.includes('/') === true;

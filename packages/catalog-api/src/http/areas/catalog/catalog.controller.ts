@@ -18,7 +18,8 @@ import type { CatalogApiOptions } from '../../../wiring/options';
 import { OPTIONS } from '../../../wiring/tokens';
 import { agentTargets } from './agent-targets';
 import { CatalogService } from './catalog.service';
-import { nodeMetaOf, onNodesWith, tagsOf, topicsOfNode, topicsOfService, rowSelectionOf } from './query-parameters';
+import { onNodesWith, tagsOf, topicsOfNode, topicsOfService, rowSelectionOf } from './query-parameters';
+import { nodeMetaOf } from '../../node-meta';
 import { qualifiedRegistration } from './registration-tenant';
 import { aboutService } from './one-service';
 

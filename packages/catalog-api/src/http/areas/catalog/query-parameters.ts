@@ -47,16 +47,6 @@ export function topicsOfService(call: Call, service: StoredName, connect = false
 export const topicsOfNode = (call: Call): readonly Topic[] =>
   isMergeAsked(call) ? [...CATALOG, ...ENTRY_TOPICS] : CATALOG;
 
-/** `node-meta=key:value`, repeatable; without a colon the value is empty. */
-export function nodeMetaOf(call: Call): Meta | undefined {
-  if (!call.query.has('node-meta')) return undefined;
-  const pairs = call.query.all('node-meta').map((text) => {
-    const colon = text.indexOf(':');
-    return colon < 0 ? ([text, ''] as const) : ([text.slice(0, colon), text.slice(colon + 1)] as const);
-  });
-  return Object.fromEntries(pairs);
-}
-
 /** `tag`, repeatable: an instance must have all of them. */
 export function tagsOf(call: Call): readonly string[] | undefined {
   return call.query.has('tag') ? call.query.all('tag') : undefined;

@@ -6,14 +6,8 @@ import { serveDiscovery } from '../../answers/discovery';
 import { needs } from '../../answers/read-access';
 import { Reads, type ReadSpec } from '../../answers/reads';
 import { SingleReads } from '../../answers/single-reads';
-import {
-  nodeMetaOf,
-  onNodesWith,
-  passingOnly,
-  tagsOf,
-  topicsOfService,
-  rowSelectionOf,
-} from '../catalog/query-parameters';
+import { onNodesWith, passingOnly, tagsOf, topicsOfService, rowSelectionOf } from '../catalog/query-parameters';
+import { nodeMetaOf } from '../../node-meta';
 import { GATEWAY_TOPICS } from '../../../core/catalog/gateways';
 import type { Call } from '../../call';
 import type { Answering, Reply } from '../../reply';
