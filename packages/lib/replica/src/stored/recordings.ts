@@ -41,6 +41,7 @@ interface Pending {
   revision: number;
   hasChanged: boolean;
   hasEnded: boolean;
+  hasWaited?: boolean;
 }
 
 interface RecordingsParts {
@@ -121,8 +122,12 @@ export class Recordings {
         this.parts.follow(one.secret);
         one.confirmedMs = Math.max(one.confirmedMs, heardMs);
         if (!one.place) one.revision = Math.max(one.revision, revision);
-      } else this.pending.delete(id);
-      yield this.copy(one);
+      }
+      this.copy(one);
+      // The token of a first request may not be resolved yet.
+      if (one.hasEnded && (one.terms !== undefined || one.hasWaited)) this.pending.delete(id);
+      one.hasWaited = true;
+      yield;
     }
   }
 
