@@ -14,6 +14,7 @@ test.each([
   ['passing&filter=Service.Meta.v=="1"', false],
   ['passing&filter=Service.Kind=="connect-proxy"', true],
   ['passing&filter=Checks["Name"] == up', true],
+  ['passing&filter=Service.Meta.Type == v1 or Proxy in Service.Tags', false],
   ['filter=Checks.Status != critical', true],
   ['filter=Checks.Status == critical', false],
 ])('a passing instance of another answer belongs to ?%s: %s', (text, expected) =>

@@ -95,7 +95,7 @@ function rowsOfResult({
 }: QueryResult): readonly ShownRow[] {
   const { peer } = new Conditions(conditions);
   // Without the name of its peer, it is compared only with other results of its query.
-  if (datacenter === '' && peer === '') return [{ place: '/' }];
+  if (datacenter === '' && peer === '') return [{ service: inDefaultTenant(service), place: '/' }];
   const place = peer ? placeOf('', peer) : failovers > 0 ? placeOf(datacenter) : undefined;
   return [{ service: inDefaultTenant(service), place }, ...instances.flatMap(rowsOf)];
 }

@@ -2,11 +2,11 @@ import { BoundedMap, declareSize } from '@tribune/platform';
 import type { Topic } from '@tribune/protocol';
 import { nodeServices, serviceIndex, topicKey, type ReadTables } from '@tribune/state-store';
 import { contradictions, type Contradictions, type NewerKnowledge } from './contradictions';
-import { hasCandidates, hasNews, isOfKind, type Permission } from './news';
+import { hasNews, isOfKind } from './news';
 import { knowledgeAbout } from './other-places';
 import { listingKeys, type Question } from './question';
 import { changeIn, changesBy } from './row-changes';
-import { narrowing } from './scope';
+import { hasCandidates, narrowing, type Permission } from './scope';
 import { includes, shownBy, type Member, type Shown } from './shown';
 import type { StoredEntries, StoredEntry } from './stored-entries';
 import { decodeTopics, encodeTopic, revisedRows, rowsIn, topicOfKey, type StoredTopic } from './stored-rows';
@@ -51,7 +51,8 @@ export class NewerAnswers {
     const { text, revision = 0, confirmedMs, shown = { ...NOTHING, place: question.place } } = entry;
     return this.remembered(key, text.length, () => {
       if (question.topics.length > 0 && this.hasNewerRows(question, shown, revision)) return undefined;
-      const later = shown.place || question.query ? this.entries.confirmedAfter(confirmedMs, this.prefix) : [];
+      const later =
+        shown.place || question.shows === 'selection' ? this.entries.confirmedAfter(confirmedMs, this.prefix) : [];
       const execution = question.query && later.find((one) => one.shown!.query === question.query);
       if (execution && originOf(execution.shown!) !== originOf(shown)) return undefined;
       const timeAt = (mark: string): number => this.entries.indexAt(this.prefix + mark);
@@ -61,14 +62,13 @@ export class NewerAnswers {
         ? { ...knowledgeAbout(shown, later, timeAt), since: confirmedMs }
         : this.knowledgeSince(older.revision, false);
       const newer = narrowed(known, shown, question);
-      // An answer about a subject must have all its members, and others are of use without some.
-      const isWhole = !question.revise || question.subject !== undefined || question.topics.length > 0;
       const outdated = contradictions(older, newer, question);
       const isCovered = question.coveredBy?.(text);
       const counts: Permission = (row) => mayRead(row) && !isCovered?.(row);
-      if (isWhole && (!keepsMembers(outdated) || hasNews(older, newer, question, counts))) return undefined;
-      const others = question.shows === 'selection' && hasCandidates(older, newer, mayRead);
-      return areNone(outdated) && !others ? text : question.revise?.(text, changesBy(outdated, others));
+      if (isWhole(question) && (!keepsMembers(outdated) || hasNews(older, newer, question, counts))) return undefined;
+      const anywhere = question.shows === 'selection' ? [...later, ...known.answers].map((one) => one.shown!) : [];
+      const hasOthers = hasCandidates(shown, anywhere, mayRead);
+      return areNone(outdated) && !hasOthers ? text : question.revise?.(text, changesBy(outdated, hasOthers));
     });
   }
 
@@ -166,6 +166,10 @@ export class NewerAnswers {
     return this.entries.get(this.prefix + topicKey(topic))?.revision ?? 0;
   }
 }
+
+/** An answer about a subject must have all its members, and others are of use without some. */
+const isWhole = ({ revise, subject, topics }: Question): boolean =>
+  !revise || subject !== undefined || topics.length > 0;
 
 function narrowed(knowledge: NewerKnowledge, own: Shown, question: Question): NewerKnowledge {
   const narrow = narrowing(

@@ -1,13 +1,9 @@
 /** These functions find the rows of newer answers that an older one lacks, and would have now. */
-import { localName } from '@tribune/tenancy';
 import type { Compared, NewerKnowledge } from './contradictions';
 import type { Question } from './question';
-import { membersInScope } from './scope';
-import { keyOfMember, keyOfNode, passingIn, type Member, type Shown } from './shown';
+import { membersInScope, type Permission } from './scope';
+import { keyOfMember, keyOfNode, passingIn, type Shown } from './shown';
 import { fieldsIn, isCheck, isTranslated, namesIn, type ShownRow, type Value } from './values';
-
-/** Returns whether the reader of an answer may read a row. */
-export type Permission = (row: ShownRow) => boolean;
 
 /** Returns whether the agent has shown a row that has changed since an answer, which lacks it and may have it now. */
 export function hasNews(
@@ -38,29 +34,6 @@ export function hasNews(
     values.some((value) => (value[3] ?? 0) > older.revision && !known.has(value[0]) && isWanted(value)) ||
     newer.some((one) => recovered(ownMembers, one, question).some((value) => members.has(value[2]!) && isWanted(value)))
   );
-}
-
-/** Returns whether a selection may have an instance now that it lacks: one that has changed since, or has no critical check. */
-export function hasCandidates(
-  { shown, revision }: Compared,
-  { answers }: NewerKnowledge,
-  mayRead: Permission,
-): boolean {
-  const services = new Set(shown.services.map((service) => localName(service).toLowerCase()));
-  const own = new Set(shown.members?.map(keyOfMember));
-  return answers.some(({ shown: newer }) => {
-    const values = Map.groupBy(newer.nodes, ([, , member]) => member);
-    const healthy = new Set(passingIn(newer, ['passing', 'warning']).map(keyOfMember));
-    const hasChanged = (key: string): boolean =>
-      values.get(key)?.some(([, , , index = 0]) => index > revision) === true;
-    const isCandidate = (member: Member): boolean => {
-      const key = keyOfMember(member);
-      const [value] = values.get(key) ?? [];
-      if (own.has(key) || !services.has(localName(member[2])) || !value || !mayRead(namesIn(value))) return false;
-      return healthy.has(key) || hasChanged(key) || hasChanged(keyOfNode(member));
-    };
-    return newer.members?.some(isCandidate) === true;
-  });
 }
 
 /** Returns whether the answer to a question is made of rows of this kind. */

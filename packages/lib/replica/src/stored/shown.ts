@@ -75,9 +75,9 @@ function memberOf(row: ShownRow, known?: Member): Member {
 export const wholeIn = ({ hasChecks, members = [] }: Shown): readonly Member[] =>
   hasChecks ? members.filter(([, , , createIndex]) => createIndex > 0) : [];
 
-/** Lists those of them whose checks all have one of these statuses. */
-export function passingIn(shown: Shown, statuses = ['passing']): readonly Member[] {
-  const ailing = new Set(shown.nodes.map((value) => isCheck(value) && !statuses.includes(value[1]) && value[2]));
+/** Lists those of them that pass all checks. */
+export function passingIn(shown: Shown): readonly Member[] {
+  const ailing = new Set(shown.nodes.map((value) => isCheck(value) && value[1] !== 'passing' && value[2]));
   return wholeIn(shown).filter((member) => !ailing.has(keyOfMember(member)) && !ailing.has(keyOfNode(member)));
 }
 

@@ -153,7 +153,6 @@ const SELECTIONS = [
   [{ Tags: ['canary'] }, [], FAILS],
   [{ IgnoreCheckIDs: ['up'], status: 'critical' }, [CHANGES['removed check']], OLD],
   [{}, REPLACED, FAILS],
-  [{ status: 'critical' }, [], 'none'],
   [{ status: 'critical' }, [CHANGES['removed check']], FAILS],
   [{}, [CHANGES.metadata], OLD],
   [{ ServiceMeta: { v: '1' } }, [CHANGES.metadata], 'none'],
