@@ -214,7 +214,7 @@ export class PublicCatalog implements Forwarding<CatalogApi> {
       value: {
         ...this.result(Service.Service, instances),
         ...found,
-        conditions: queries.conditionsOf(executed, execution),
+        conditions: queries.conditionsOf(executed),
       },
       ...(await this.told(executed.isFiltered)),
     };

@@ -10,9 +10,9 @@ import { nodeMetaOf } from './node-meta';
 
 const OF_HEALTH = /^\/v1\/health\/(service|connect|ingress)\/$/;
 const OF_TAGS = /\/(service|connect|ingress)\/$/;
-/** A stored row lacks these fields. In braces, a selector can begin with any name. */
+/** A stored row lacks these fields. */
 const UNKNOWN_FIELD =
-  /\{|\bNode[.["`/]+ID\b|\b(Node|Service|Checks)[.["`/\d]+(Datacenter|Locality|PeerName|Kind|Proxy|Connect|SocketPath|EnableTagOverride|Name|Notes|Output|Type|Definition|Interval|Timeout|ExposedPort|Service(ID|Name|Tags)|\w+Index)\b/;
+  /\bNode[.["`/\s]+ID\b|\b(Node|Service|Checks)[.["`/\d\s]+(Datacenter|Locality|PeerName|Kind|Proxy|Connect|SocketPath|EnableTagOverride|Name|Notes|Output|Type|Definition|Interval|Timeout|ExposedPort|Service(ID|Name|Tags)|\w+Index)\b/;
 
 export function filterOf(call: Call): Filter {
   const { route, tail, query, tenant } = call;

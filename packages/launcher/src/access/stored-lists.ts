@@ -59,7 +59,7 @@ const listOf = <Item>(items: Items<Item>): Asked<Revisioned<readonly Item[]>> =>
 });
 
 export function instancesOf({ passingOnly: onlyPassing = false, tags = [] }: InstancesQuery) {
-  const demands = { onlyPassing, tags, ignoredChecks: [], findsOthers: true };
+  const demands = { onlyPassing, tags, ignoredChecks: [] };
   return listOf({ ...HEALTHY, conditionsOf: (given) => encodeConditions(demands, given) });
 }
 

@@ -9,7 +9,7 @@ import { serverError } from '@tribune/platform/http-error';
 import { instanceWithoutCredentials, PREPARED_QUERY, type CheckServiceNode } from '@tribune/model';
 import type { Topic } from '@tribune/protocol';
 import { encodeConditions, EntryWrites, type Requester } from '@tribune/replica';
-import { entries, inTenant, malformedUuid, thresholdNamed, type ReadTables, type View } from '@tribune/state-store';
+import { entries, inTenant, malformedUuid, type ReadTables, type View } from '@tribune/state-store';
 import { conflictOf, findQuery, isAboveQuery, type StoredQuery } from '@tribune/state-store/prepared-queries';
 import { inDefaultTenant, inPartition, NO_NAME, tenantOf, unscoped, type StoredName } from '@tribune/tenancy';
 import { readRows, type ReadingCall } from '../calls/row-reader';
@@ -109,11 +109,7 @@ export class PreparedQueryService {
   }
 
   /** Returns what a client agent needs to keep a stored result up to date. */
-  conditionsOf({ query: { Service: service }, instances, peer }: ExecutedQuery, { limit }: Execution): string {
-    const { tables, isPartial } = this.view;
-    const name = serviceOf(service);
-    // A partial view need not have the threshold.
-    const mayProtect = isPartial || (name !== undefined && thresholdNamed(tables, name) > 0);
+  conditionsOf({ query: { Service: service }, instances, peer }: ExecutedQuery): string {
     const demands = {
       onlyPassing: service.OnlyPassing,
       tags: service.Tags ?? [],
@@ -121,7 +117,6 @@ export class PreparedQueryService {
       nodeMeta: Object.keys(service.NodeMeta ?? {}),
       serviceMeta: Object.keys(service.ServiceMeta ?? {}),
       peer,
-      findsOthers: mayProtect || limit > 0 || hasFailover(service) || service.SamenessGroup !== '',
     };
     return encodeConditions(demands, instances);
   }

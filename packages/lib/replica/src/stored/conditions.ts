@@ -14,8 +14,6 @@ export interface Demands {
   readonly serviceMeta?: readonly string[];
   /** The instances are those of this peer. */
   readonly peer?: string;
-  /** The query can find instances that these demands do not select, as by a failover or a `ProtectionThreshold`. */
-  readonly findsOthers: boolean;
 }
 
 /** The conditions travel in a header. */
@@ -27,11 +25,10 @@ const LENGTH_MAX = 2_048;
  */
 export function encodeConditions(demands: Demands, instances: readonly CheckServiceNode[]): string {
   if (instances.length === 0) return '';
-  const { onlyPassing, tags, ignoredChecks, findsOthers, nodeMeta = [], serviceMeta = [], peer } = demands;
+  const { onlyPassing, tags, ignoredChecks, nodeMeta = [], serviceMeta = [], peer } = demands;
   const shown = new Set(instances.flatMap(({ checks }) => checks.map(({ checkId }) => localName(checkId))));
   const ignored = ignoredChecks.filter((id) => shown.has(id));
   const forbidsTags = tags.some((tag) => tag.startsWith('!'));
-  const isAll = !findsOthers && !forbidsTags && ignored.length === ignoredChecks.length;
   const text = new URLSearchParams([
     ['status', onlyPassing ? 'passing' : 'warning'],
     ...ignored.map((id) => ['ignore', id]),
@@ -40,7 +37,6 @@ export function encodeConditions(demands: Demands, instances: readonly CheckServ
     ...nodeMeta.map((key) => ['nodeMeta', key]),
     ...serviceMeta.map((key) => ['serviceMeta', key]),
     ...(peer ? [['peer', peer]] : []),
-    ...(isAll ? [['all', 'true']] : []),
   ] as [string, string][]).toString();
   return text.length > LENGTH_MAX ? '' : text;
 }
@@ -51,11 +47,6 @@ export class Conditions {
 
   constructor(encoded: string) {
     this.parameters = new URLSearchParams(encoded);
-  }
-
-  /** The query would also leave out each instance that these conditions leave out. */
-  get areAll(): boolean {
-    return this.parameters.has('all');
   }
 
   get peer(): string {

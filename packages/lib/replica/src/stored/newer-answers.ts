@@ -2,11 +2,11 @@ import { BoundedMap, declareSize } from '@tribune/platform';
 import type { Topic } from '@tribune/protocol';
 import { nodeServices, serviceIndex, topicKey, type ReadTables } from '@tribune/state-store';
 import { contradictions, type Contradictions, type NewerKnowledge } from './contradictions';
-import { hasNews, isOfKind } from './news';
+import { hasNews, isOfKind, type Permission } from './news';
 import { knowledgeAbout } from './other-places';
 import { listingKeys, type Question } from './question';
 import { changeIn, changesBy } from './row-changes';
-import { hasCandidates, narrowing, type Permission } from './scope';
+import { narrowing } from './scope';
 import { includes, shownBy, type Member, type Shown } from './shown';
 import type { StoredEntries, StoredEntry } from './stored-entries';
 import { decodeTopics, encodeTopic, revisedRows, rowsIn, topicOfKey, type StoredTopic } from './stored-rows';
@@ -51,8 +51,7 @@ export class NewerAnswers {
     const { text, revision = 0, confirmedMs, shown = { ...NOTHING, place: question.place } } = entry;
     return this.remembered(key, text.length, () => {
       if (question.topics.length > 0 && this.hasNewerRows(question, shown, revision)) return undefined;
-      const later =
-        shown.place || question.shows === 'selection' ? this.entries.confirmedAfter(confirmedMs, this.prefix) : [];
+      const later = shown.place || question.query ? this.entries.confirmedAfter(confirmedMs, this.prefix) : [];
       const execution = question.query && later.find((one) => one.shown!.query === question.query);
       if (execution && originOf(execution.shown!) !== originOf(shown)) return undefined;
       const timeAt = (mark: string): number => this.entries.indexAt(this.prefix + mark);
@@ -66,9 +65,10 @@ export class NewerAnswers {
       const isCovered = question.coveredBy?.(text);
       const counts: Permission = (row) => mayRead(row) && !isCovered?.(row);
       if (isWhole(question) && (!keepsMembers(outdated) || hasNews(older, newer, question, counts))) return undefined;
-      const anywhere = question.shows === 'selection' ? [...later, ...known.answers].map((one) => one.shown!) : [];
-      const hasOthers = hasCandidates(shown, anywhere, mayRead);
-      return areNone(outdated) && !hasOthers ? text : question.revise?.(text, changesBy(outdated, hasOthers));
+      // A response that is too large to be read shows no service.
+      const isRead = question.isDns || shown.services.length > 0;
+      const mayBeEmpty = question.shows === 'selection' && isRead && shown.members?.length === 0;
+      return areNone(outdated) && !mayBeEmpty ? text : question.revise?.(text, changesBy(outdated));
     });
   }
 

@@ -1,9 +1,12 @@
 /** These functions find the rows of newer answers that an older one lacks, and would have now. */
 import type { Compared, NewerKnowledge } from './contradictions';
 import type { Question } from './question';
-import { membersInScope, type Permission } from './scope';
+import { membersInScope } from './scope';
 import { keyOfMember, keyOfNode, passingIn, type Shown } from './shown';
 import { fieldsIn, isCheck, isTranslated, namesIn, type ShownRow, type Value } from './values';
+
+/** Returns whether the reader of an answer may read a row. */
+export type Permission = (row: ShownRow) => boolean;
 
 /** Returns whether the agent has shown a row that has changed since an answer, which lacks it and may have it now. */
 export function hasNews(

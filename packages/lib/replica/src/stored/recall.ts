@@ -13,8 +13,8 @@ import { topicKey, type ReadTables } from '@tribune/state-store';
 import { isDefaultTenant, type Tenant } from '@tribune/tenancy';
 import type { AgeRule } from '../age-rule';
 import { NewerAnswers } from './newer-answers';
+import type { Permission } from './news';
 import { markKey, placeMarkKey, type Question } from './question';
-import type { Permission } from './scope';
 import { responseKey, tokenKey, type StoredEntries, type StoredEntry } from './stored-entries';
 import { isPeer } from './values';
 

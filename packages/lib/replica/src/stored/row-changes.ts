@@ -8,22 +8,22 @@ export type RowChange = Details & Pick<ShownRow, 'address' | 'port' | 'tags' | '
 
 /**
  * Takes the rows of each instance or node in a response, and the conditions by which they were selected. Returns the change of each row,
- * or undefined for an item that must go. Returns no list if none is left, and others may have taken their place.
+ * or undefined for an item that must go. Returns no list if none of a selection is left, since only a server can tell that it has no others.
  */
 export type ChangesOf = (
   items: readonly (readonly ShownRow[])[],
   conditions?: string,
 ) => readonly (readonly RowChange[] | undefined)[] | undefined;
 
-/** Brings a response up to date. `hasOthers`: it may have further instances now. */
+/** Brings a response up to date. */
 export const changesBy =
-  ({ values, statuses, members }: Contradictions, hasOthers: boolean): ChangesOf =>
+  ({ values, statuses, members }: Contradictions): ChangesOf =>
   (items, encoded) => {
     const changed = (row: ShownRow): RowChange => changeIn(values, row);
     const present = items.filter((rows) => !rows.some((row) => members.has(keyOfRow(row))));
     const conditions = encoded === undefined ? undefined : new Conditions(encoded);
     const left = new Set(conditions?.select(present, changed, (row) => statuses.get(keyOfRow(row))) ?? present);
-    if (conditions && left.size === 0 && (!conditions.areAll || hasOthers)) return undefined;
+    if (conditions && left.size === 0) return undefined;
     return items.map((rows) => (left.has(rows) ? rows.map(changed) : undefined));
   };
 

@@ -3,10 +3,7 @@ import type { Topic } from '@tribune/protocol';
 import { localName } from '@tribune/tenancy';
 import type { Question } from './question';
 import { keyOfMember, keyOfNode, type Member, type Shown } from './shown';
-import { isPeer, namesIn, type ShownRow, type Value } from './values';
-
-/** Returns whether the reader of an answer may read a row. */
-export type Permission = (row: ShownRow) => boolean;
+import type { Value } from './values';
 
 interface Index {
   readonly members: ReadonlyMap<string, Member>;
@@ -71,21 +68,4 @@ export function narrowing(own: Shown, newer: readonly Shown[], question: Questio
     const nodes = [...common, ''].flatMap((key) => index.values.get(key) ?? []);
     return { ...shown, nodes, members: common.map((key) => index.members.get(key)!) };
   };
-}
-
-/**
- * Returns whether a newer answer about any place has an instance or a proxy of a selection's service that the selection lacks. Only a
- * server could tell whether the query finds it.
- */
-export function hasCandidates(own: Shown, newer: readonly Shown[], mayRead: Permission): boolean {
-  const services = own.services.map((service) => localName(service).toLowerCase());
-  return newer.some((shown) => {
-    const { ofService, values } = indexOf(shown);
-    const proxies = shown.proxies?.flatMap(([proxy, to]) => (services.includes(localName(to)) ? localName(proxy) : []));
-    const isOwn = (key: string): boolean => shown.place === own.place && indexOf(own).members.has(key);
-    const isReadable = (value: Value): boolean => isPeer(shown.place) || mayRead(namesIn(value));
-    return [...services, ...(proxies ?? [])]
-      .flatMap((service) => ofService.get(service)?.map(keyOfMember) ?? [])
-      .some((key) => !isOwn(key) && values.get(key)?.some(isReadable));
-  });
 }

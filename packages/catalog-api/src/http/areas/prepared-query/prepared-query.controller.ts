@@ -93,7 +93,7 @@ export class PreparedQueryController {
     const { index, query, instances, datacenter, peer, failovers } = executed;
     const nodes = instances.map((row) => healthJson(row, call.hasTenants));
     const translates = this.options.translatesWanAddresses && datacenter !== this.options.datacenter;
-    call.agentHeaders = [CONDITIONS, this.queries.conditionsOf(executed, execution)];
+    call.agentHeaders = [CONDITIONS, this.queries.conditionsOf(executed)];
     const isOfAgent = call.asksForConditions(this.options.nodeName);
     return {
       index,
