@@ -101,9 +101,9 @@ function rowsOfResult({
 }
 
 export function resultOfQuery({ query: name, limit, connect, datacenter }: QueryExecution): Asked<QueryResponse> {
-  const query = limit || connect ? undefined : queryKey(name, datacenter);
+  const query = queryKey(name, datacenter, connect);
   return {
-    question: { shows: 'selection', query, revise: reviseQuery },
+    question: { shows: 'selection', query, isLimited: Boolean(limit), revise: reviseQuery },
     shownIn: ({ revision, value, isFiltered }) =>
       value && { revision, rows: () => rowsOfResult(value), isWhole: !isFiltered },
   };

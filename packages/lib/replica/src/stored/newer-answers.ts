@@ -4,7 +4,7 @@ import { nodeServices, serviceIndex, topicKey, type ReadTables } from '@tribune/
 import { contradictions, type Contradictions, type NewerKnowledge } from './contradictions';
 import { hasNews, isOfKind, type Permission } from './news';
 import { knowledgeAbout } from './other-places';
-import { listingKeys, type Question } from './question';
+import { limitedKey, listingKeys, type Question } from './question';
 import { changeIn, changesBy } from './row-changes';
 import { narrowing } from './scope';
 import { includes, shownBy, type Member, type Shown } from './shown';
@@ -52,7 +52,8 @@ export class NewerAnswers {
     return this.remembered(key, text.length, () => {
       if (question.topics.length > 0 && this.hasNewerRows(question, shown, revision)) return undefined;
       const later = shown.place || question.query ? this.entries.confirmedAfter(confirmedMs, this.prefix) : [];
-      const execution = question.query && later.find((one) => one.shown!.query === question.query);
+      const names = question.query ? [question.query, limitedKey(question.query)] : [];
+      const execution = later.find((one) => names.includes(one.shown!.query!));
       if (execution && originOf(execution.shown!) !== originOf(shown)) return undefined;
       const timeAt = (mark: string): number => this.entries.indexAt(this.prefix + mark);
       // The result of a failover has no index of the place that it comes from.

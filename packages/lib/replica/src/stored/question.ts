@@ -39,8 +39,10 @@ export interface Question {
   readonly shows?: 'nodes' | 'addresses' | 'checks' | 'selection' | 'names' | undefined;
   /** It asks for all instances of a service or its passing ones, or for those of one namespace on a node. */
   readonly listing?: ({ readonly topic: Topic } & Part) | undefined;
-  /** It executes this prepared query, without a limit. */
+  /** It executes this prepared query. */
   readonly query?: string | undefined;
+  /** It asks for only some instances of that query. */
+  readonly isLimited?: boolean;
   /** Brings a response up to date that is of use without some of its instances or nodes. */
   readonly revise?: ((text: string, changesOf: ChangesOf) => string | undefined) | undefined;
   /** Returns whether a response with the names of services already has the name and the tags of an instance. */
@@ -67,8 +69,11 @@ export const placeMarkKey = ({ place, indexName }: Question): string | undefined
   indexName && `given/${inPlace(indexName, place)}`;
 
 /** Returns the name under which the results of a prepared query are compared. */
-export const queryKey = (name: string, place: string | undefined): string =>
-  (place ? `${place}/${name}` : name).toLowerCase();
+export const queryKey = (name: string, place: string | undefined, isOfProxies = false): string =>
+  `${place ? `${place}/` : ''}${name}${isOfProxies ? '?connect' : ''}`.toLowerCase();
+
+/** A result under this name tells where a query finds its instances, but not which ones it lacks. */
+export const limitedKey = (query: string): string => `${query}?limit`;
 
 /** Returns undefined for this datacenter. */
 export const placeOf = (datacenter = '', peer = ''): string | undefined =>

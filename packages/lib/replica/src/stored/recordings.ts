@@ -15,7 +15,7 @@ export interface RecordedResponse {
   readonly bytes?: number | undefined;
   /** Lists the nodes, instances and checks that it shows. It is called with `encode`. */
   readonly rows?: (() => Iterable<ShownRow>) | undefined;
-  /** It is the whole result of this prepared query. */
+  /** It is the result of this prepared query, and the reader's rules have hidden nothing. */
   readonly query?: string | undefined;
   /** It is not written to the file, unless it replaces a response there. */
   readonly isVolatile?: boolean;

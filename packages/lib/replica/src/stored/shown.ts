@@ -19,7 +19,7 @@ export interface Shown {
   readonly proxies?: readonly (readonly [string, string])[];
   /** It is about this other datacenter or peer. */
   readonly place?: string | undefined;
-  /** It is the whole result of this prepared query. */
+  /** It is the result of this prepared query, and the reader's rules have hidden nothing. */
   readonly query?: string | undefined;
 }
 

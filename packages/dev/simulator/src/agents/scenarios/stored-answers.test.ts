@@ -333,6 +333,44 @@ test.each([
   ),
 );
 
+test.each([
+  ['&limit=1', '', true, 500],
+  ['', '&limit=1', true, 500],
+  ['', '&limit=1', false, 2],
+])('a query (%s) after another execution (%s) that has failed over: %s', (stored, witness, failsOver, expected) =>
+  withFederation(
+    { seed: 1, servers: 1, clientAgents: 1, hasPeer: false, hasTenants: false },
+    async ({ primary, secondary, timeline }) => {
+      const put = (cluster, Node, body) =>
+        cluster.json(cluster.servers[0], 'PUT /catalog/register', {
+          Node,
+          Address: OLD,
+          Service: { Service: 'db' },
+          ...body,
+        });
+      const execute = async (parameters) => {
+        const request = { path: `/query/db/execute?stale${parameters}`, token: TOKENS.application };
+        const { status, text } = await primary.clients.http(primary.clientAgents[0], request);
+        return status === 200 ? JSON.parse(text).Nodes.length : status;
+      };
+      await Promise.all([put(primary, 'a'), put(primary, 'b'), put(secondary, 'far')]);
+      const Service = { Service: 'db', Failover: { Datacenters: ['dc2'] } };
+      await primary.json(primary.servers[0], 'POST /query', { Name: 'db', Service });
+      await execute(stored);
+      await timeline.sleep(6_000);
+      await primary.clientAgents[0].stop('SIGQUIT');
+      primary.clientAgents[0].start();
+      for (const node of failsOver ? ['a', 'b'] : []) await put(primary, node, DOWN);
+      await timeline.sleep(3_000);
+      expect(await execute(witness)).toBe(1);
+      await timeline.sleep(100);
+      primary.servers[0].process.kill();
+      await timeline.sleep(3_000);
+      expect(await execute(stored)).toBe(expected);
+    },
+  ),
+);
+
 test('queries that reach other places keep their results while nothing concerns them', () =>
   withFederation(
     { seed: 1, servers: 1, clientAgents: 1, hasTenants: false, settings: { translate_wan_addrs: true } },
