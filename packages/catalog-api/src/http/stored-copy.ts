@@ -29,10 +29,10 @@ const asksForDiscovery = ({ isRead, reach, route, tail }: Call): boolean =>
 const executionOf = (
   { tail, query, layout }: Call,
   place: string | undefined,
-): Pick<Question, 'shows' | 'query' | 'isLimited' | 'revise'> => ({
+): Pick<Question, 'shows' | 'query' | 'limit' | 'revise'> => ({
   shows: 'selection',
   query: queryKey(tail.slice(0, -'/execute'.length), place, /^[1t]/i.test(query.get('connect'))),
-  isLimited: Number(query.get('limit')) > 0,
+  limit: Number(query.get('limit')),
   revise: (text, changesOf) => revisedResponse(text, layout, changesOf),
 });
 

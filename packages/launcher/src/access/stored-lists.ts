@@ -103,7 +103,7 @@ function rowsOfResult({
 export function resultOfQuery({ query: name, limit, connect, datacenter }: QueryExecution): Asked<QueryResponse> {
   const query = queryKey(name, datacenter, connect);
   return {
-    question: { shows: 'selection', query, isLimited: Boolean(limit), revise: reviseQuery },
+    question: { shows: 'selection', query, limit, revise: reviseQuery },
     shownIn: ({ revision, value, isFiltered }) =>
       value && { revision, rows: () => rowsOfResult(value), isWhole: !isFiltered },
   };

@@ -36,7 +36,7 @@ interface Watched<Item, Key> extends ItemsDescription<Item, Key> {
 
 /** How the result of a call is compared with other answers. */
 export interface Asked<T> {
-  readonly question?: Pick<Question, 'place' | 'shows' | 'query' | 'isLimited' | 'revise'>;
+  readonly question?: Pick<Question, 'place' | 'shows' | 'query' | 'limit' | 'revise'>;
   readonly shownIn?: (result: T) => Pick<GivenResponse, 'revision' | 'rows' | 'isWhole'> | undefined;
 }
 

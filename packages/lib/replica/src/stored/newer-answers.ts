@@ -53,8 +53,8 @@ export class NewerAnswers {
       if (question.topics.length > 0 && this.hasNewerRows(question, shown, revision)) return undefined;
       const later = shown.place || question.query ? this.entries.confirmedAfter(confirmedMs, this.prefix) : [];
       const names = question.query ? [question.query, limitedKey(question.query)] : [];
-      const execution = later.find((one) => names.includes(one.shown!.query!));
-      if (execution && originOf(execution.shown!) !== originOf(shown)) return undefined;
+      const executions = later.filter((one) => names.includes(one.shown!.query!));
+      if (executions.some((one) => originOf(one.shown!) !== originOf(shown))) return undefined;
       const timeAt = (mark: string): number => this.entries.indexAt(this.prefix + mark);
       // The result of a failover has no index of the place that it comes from.
       const older = { shown, revision: shown.place === question.place ? revision : 0 };

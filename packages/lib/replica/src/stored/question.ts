@@ -41,8 +41,8 @@ export interface Question {
   readonly listing?: ({ readonly topic: Topic } & Part) | undefined;
   /** It executes this prepared query. */
   readonly query?: string | undefined;
-  /** It asks for only some instances of that query. */
-  readonly isLimited?: boolean;
+  /** It asks for at most this many instances of that query. */
+  readonly limit?: number | undefined;
   /** Brings a response up to date that is of use without some of its instances or nodes. */
   readonly revise?: ((text: string, changesOf: ChangesOf) => string | undefined) | undefined;
   /** Returns whether a response with the names of services already has the name and the tags of an instance. */

@@ -1,6 +1,6 @@
 import { BoundedMap, type Clock } from '@tribune/platform';
 import type { TokenTopics } from '../tokens/token-topics';
-import type { Question } from './question';
+import { limitedKey, type Question } from './question';
 import { shownBy, type Shown } from './shown';
 import { type ShownRow } from './values';
 import { responseKey, tokenKey, type StoredEntries } from './stored-entries';
@@ -32,6 +32,7 @@ interface Pending {
   readonly request: string;
   readonly place: Question['place'];
   readonly shows: Question['shows'];
+  readonly limit: Question['limit'];
   readonly response: RecordedResponse;
   readonly isVolatile: boolean;
   /** The permissions with which the token has got it. */
@@ -58,6 +59,13 @@ const RECORDING_BYTES = 1_024;
 
 const idOf = (secret: string, request: string): string => `${secret}\n${request}`;
 
+/** A result that stays below its limit is complete. One of a peer may not show its instances. */
+function withQuery(shown: Shown, { response: { query }, limit }: Pending): Shown {
+  const count = shown.members!.filter(([, id]) => id !== '').length;
+  const isComplete = !limit || (count < limit && shown.place !== '/');
+  return { ...shown, query: query && !isComplete ? limitedKey(query) : query };
+}
+
 /** Responses on their way into the stored entries. Most are replaced before anybody needs them, so they are encoded late. */
 export class Recordings {
   private readonly pending = new BoundedMap<string, Pending>({
@@ -71,7 +79,7 @@ export class Recordings {
     private readonly parts: RecordingsParts,
   ) {}
 
-  add({ secret, request, place, shows }: Question, response: RecordedResponse): Recording {
+  add({ secret, request, place, shows, limit }: Question, response: RecordedResponse): Recording {
     const { permits, clock, follow } = this.parts;
     const terms = permits.hasAcls ? permits.termsOf(secret) : '';
     const isVolatile = response.isVolatile === true && this.pending.get(idOf(secret, request))?.isVolatile !== false;
@@ -80,6 +88,7 @@ export class Recordings {
       request,
       place,
       shows,
+      limit,
       response,
       isVolatile,
       terms,
@@ -137,13 +146,13 @@ export class Recordings {
 
   private copy(one: Pending): void {
     const { secret, request, response, hasChanged, confirmedMs, revision } = one;
-    const { rows, query } = response;
+    const { rows } = response;
     one.terms ??= this.parts.permits.termsOf(secret);
     if (one.terms === undefined) return this.entries.delete(this.keyOf(secret, request));
     const key = (one.key ??= responseKey(secret, one.terms, request));
     const text = hasChanged ? response.encode() : this.entries.get(key)?.text;
     one.hasChanged = false;
-    const show = rows && ((): Shown => ({ ...shownBy(rows(), one), query }));
+    const show = rows && ((): Shown => withQuery(shownBy(rows(), one), one));
     if (one.isVolatile && text !== undefined) this.entries.putVolatile(key, text, confirmedMs, revision, show);
     else this.entries.put(key, text, confirmedMs, revision, show);
   }

@@ -9,7 +9,7 @@ import type { AgeRule } from '../age-rule';
 import { FormerAnswers } from './former-answers';
 import { Outage, type Reconnection } from './outage';
 import { OutageRule, type Store } from './outage-rule';
-import { limitedKey, markKey, placeMarkKey, type Question } from './question';
+import { markKey, placeMarkKey, type Question } from './question';
 import { Recall, unlessRefused, type Recalled } from './recall';
 import { AnswerRecorder, type RecorderParts } from './recorder';
 import type { RecordedResponse, Recording } from './recordings';
@@ -153,8 +153,7 @@ export class StoredAnswers implements Store {
   keep(question: Question, { index, isEmpty, encode, revision = 0, bytes, rows, isWhole }: GivenResponse): void {
     // The anonymous token is not told that something is hidden from it.
     const lacksNothing = isWhole && !(this.hasAcls && ['', ANONYMOUS_SECRET].includes(question.secret));
-    const executed = lacksNothing ? question.query : undefined;
-    const query = executed && question.isLimited ? limitedKey(executed) : executed;
+    const query = lacksNothing ? question.query : undefined;
     if (lacksNothing) this.noteListing(question, index);
     if (!encode) this.dropResponse(question);
     if (isEmpty && this.former?.peek(question)) return;

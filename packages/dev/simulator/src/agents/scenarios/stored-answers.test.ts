@@ -334,10 +334,11 @@ test.each([
 );
 
 test.each([
-  ['&limit=1', '', true, 500],
-  ['', '&limit=1', true, 500],
-  ['', '&limit=1', false, 2],
-])('a query (%s) after another execution (%s) that has failed over: %s', (stored, witness, failsOver, expected) =>
+  ['&limit=1', '', ['a', 'b'], 500],
+  ['', '&limit=1', ['a', 'b'], 500],
+  ['', '&limit=1', [], 2],
+  ['', '&limit=5', ['a'], 1],
+])('a query (%s) after another execution (%s), without the instances %j', (stored, witness, failed, expected) =>
   withFederation(
     { seed: 1, servers: 1, clientAgents: 1, hasPeer: false, hasTenants: false },
     async ({ primary, secondary, timeline }) => {
@@ -360,7 +361,7 @@ test.each([
       await timeline.sleep(6_000);
       await primary.clientAgents[0].stop('SIGQUIT');
       primary.clientAgents[0].start();
-      for (const node of failsOver ? ['a', 'b'] : []) await put(primary, node, DOWN);
+      for (const node of failed) await put(primary, node, DOWN);
       await timeline.sleep(3_000);
       expect(await execute(witness)).toBe(1);
       await timeline.sleep(100);
