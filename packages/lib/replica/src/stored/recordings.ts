@@ -59,11 +59,12 @@ const RECORDING_BYTES = 1_024;
 
 const idOf = (secret: string, request: string): string => `${secret}\n${request}`;
 
-/** A result that stays below its limit is complete. One of a peer may not show its instances. */
-function withQuery(shown: Shown, { response: { query }, limit }: Pending): Shown {
+/** A result that stays below its limit is complete, unless it was too large to be read, or is of a peer without a name. */
+function withQuery(shown: Shown, { response: { query }, limit = 0 }: Pending): Shown {
+  if (!query) return shown;
   const count = shown.members!.filter(([, id]) => id !== '').length;
-  const isComplete = !limit || (count < limit && shown.place !== '/');
-  return { ...shown, query: query && !isComplete ? limitedKey(query) : query };
+  const isCut = limit > 0 && (count >= limit || shown.place === '/');
+  return { ...shown, query: isCut || shown.services.length === 0 ? limitedKey(query) : query };
 }
 
 /** Responses on their way into the stored entries. Most are replaced before anybody needs them, so they are encoded late. */
