@@ -102,7 +102,7 @@ test('compares DNS, and says so if the token may be the cause', async () => {
 test('writes after the snapshot are no differences', async () => {
   let snapshots = 0;
   const write: Change = async (url) => {
-    if (url !== '/v1/snapshot') return;
+    if (!url.startsWith('/v1/snapshot?pending')) return;
     await agent.put('/v1/kv/app/counter', String(++snapshots));
     await agent.put(`/v1/kv/app/new-${snapshots}`, 'x');
   };
