@@ -1,6 +1,6 @@
 /** These functions convert between HTTP and the stored answers of a client agent. The pipeline decides when one is given. */
 import { CONDITIONS, REVIEWED_BYTES_MAX, type KeptAnswer } from '@tribune/pipeline/forwarding';
-import { encodeJson, parseGoDuration, type JsonLayout } from '@tribune/http-api';
+import { encodeJson, parseGoBool, parseGoDuration, type JsonLayout } from '@tribune/http-api';
 import { keyOf, type Stored } from '@tribune/pipeline';
 import { ownedBuffer } from '@tribune/platform';
 import {
@@ -31,7 +31,7 @@ const executionOf = (
   place: string | undefined,
 ): Pick<Question, 'shows' | 'query' | 'limit' | 'revise'> => ({
   shows: 'selection',
-  query: queryKey(tail.slice(0, -'/execute'.length), place, /^[1t]/i.test(query.get('connect'))),
+  query: queryKey(tail.slice(0, -'/execute'.length), place, parseGoBool(query.get('connect'))),
   limit: Number(query.get('limit')),
   revise: (text, changesOf) => revisedResponse(text, layout, changesOf),
 });

@@ -3,7 +3,7 @@ import { topicKey } from '@tribune/state-store';
 import { tenantOf } from '@tribune/tenancy';
 import type { ChangesOf } from './row-changes';
 import { inPlace, type Member } from './shown';
-import { type ShownRow } from './values';
+import type { ShownRow } from './values';
 import { topicOfKey } from './stored-rows';
 
 /** What a token asks a client agent. */

@@ -2,7 +2,7 @@ import { BoundedMap, type Clock } from '@tribune/platform';
 import type { TokenTopics } from '../tokens/token-topics';
 import { limitedKey, type Question } from './question';
 import { shownBy, type Shown } from './shown';
-import { type ShownRow } from './values';
+import type { ShownRow } from './values';
 import { responseKey, tokenKey, type StoredEntries } from './stored-entries';
 
 /** A server's response to one token. */

@@ -1,6 +1,5 @@
 /** These functions find the nodes and instances that an answer is made of, so that it is compared with nothing else. */
 import type { Topic } from '@tribune/protocol';
-import { localName } from '@tribune/tenancy';
 import type { Question } from './question';
 import { keyOfMember, keyOfNode, type Member, type Shown } from './shown';
 import type { Value } from './values';
@@ -10,7 +9,6 @@ interface Index {
   /** By the keys of their members. */
   readonly values: ReadonlyMap<string, readonly Value[]>;
   readonly onNode: ReadonlyMap<string, readonly Member[]>;
-  /** The result of a prepared query does not name the namespace of its service, so these are local names. */
   readonly ofService: ReadonlyMap<string, readonly Member[]>;
 }
 
@@ -21,7 +19,7 @@ const newIndex = ({ members = [], nodes }: Shown): Index => ({
   members: new Map(members.map((member) => [keyOfMember(member), member])),
   values: Map.groupBy(nodes, ([, , member = '']) => member),
   onNode: Map.groupBy(members, ([node]) => node),
-  ofService: Map.groupBy(members, ([, , service]) => localName(service)),
+  ofService: Map.groupBy(members, ([, , service]) => service),
 });
 
 function indexOf(shown: Shown): Index {
@@ -37,14 +35,12 @@ export function membersInScope(own: Shown, newer: readonly Shown[], question: Qu
   const all = [own, ...newer];
   if (subjects.some(({ kind }) => kind === 'catalog')) return all.flatMap(({ members = [] }) => members);
   const nodes = subjects.flatMap((topic) => (topic.kind === 'node' ? topic.node.toLowerCase() : []));
-  const services = servicesInScope(own, newer, question);
-  const localNames = [...new Set(services.values().map(localName))];
-  const isInScope = ([, , service]: Member): boolean => question.shows === 'selection' || services.has(service);
+  const services = [...servicesInScope(own, newer, question)];
   return all
     .map(indexOf)
     .flatMap(({ onNode, ofService }) => [
       ...nodes.flatMap((node) => onNode.get(node) ?? []),
-      ...localNames.flatMap((name) => ofService.get(name)?.filter(isInScope) ?? []),
+      ...services.flatMap((service) => ofService.get(service) ?? []),
     ]);
 }
 
